@@ -18,27 +18,21 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
-      priority: 0
       type: string
     - jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - jsonPath: .status.keys
       name: Keys
-      priority: 0
       type: integer
     - jsonPath: .status.size
       name: Size
-      priority: 0
       type: string
     - jsonPath: .status.completedAt
       name: Completed
-      priority: 0
       type: date
     - jsonPath: .status.conditions[?(@.type=="Verified")].reason
       name: Reason
@@ -50,7 +44,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1alpha1
     schema:
@@ -340,27 +333,21 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
-      priority: 0
       type: string
     - jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - jsonPath: .status.keys
       name: Keys
-      priority: 0
       type: integer
     - jsonPath: .status.size
       name: Size
-      priority: 0
       type: string
     - jsonPath: .status.completedAt
       name: Completed
-      priority: 0
       type: date
     - jsonPath: .status.conditions[?(@.type=="Verified")].reason
       name: Reason
@@ -372,7 +359,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1
     schema:

@@ -18,31 +18,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.mode
       name: Mode
-      priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
-      priority: 0
       type: string
     - jsonPath: .status.currentPrimary
       name: Primary
-      priority: 0
       type: string
     - jsonPath: .status.primaries
       name: Shards
-      priority: 0
       type: integer
     - jsonPath: .spec.replicas
       name: Replicas
-      priority: 0
       type: integer
     - jsonPath: .status.readyReplicas
       name: Ready
-      priority: 0
       type: integer
     - jsonPath: .status.version
       name: Version
-      priority: 0
       type: string
     - jsonPath: .status.slotsAssigned
       name: Slots
@@ -58,7 +51,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1alpha1
     schema:
@@ -2781,31 +2773,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.mode
       name: Mode
-      priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
-      priority: 0
       type: string
     - jsonPath: .status.currentPrimary
       name: Primary
-      priority: 0
       type: string
     - jsonPath: .status.primaries
       name: Shards
-      priority: 0
       type: integer
     - jsonPath: .spec.replicas
       name: Replicas
-      priority: 0
       type: integer
     - jsonPath: .status.readyReplicas
       name: Ready
-      priority: 0
       type: integer
     - jsonPath: .status.version
       name: Version
-      priority: 0
       type: string
     - jsonPath: .status.slotsAssigned
       name: Slots
@@ -2821,7 +2806,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1
     schema:

@@ -61,7 +61,7 @@ autoscaling:
   maxReplicas: 10
   cpuPercent: 70
   # 0 does not scale on memory. A JVM keeps its memory when the load falls, so a target that is less than twice its use
-  # prevents scale-in.
+  # can prevent scale-in.
   memoryPercent: 0
   # Within this time, the number of pods at most doubles or grows by four. The first scale-out does not wait.
   scaleOutCooldownSeconds: 60

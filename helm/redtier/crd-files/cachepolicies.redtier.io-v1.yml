@@ -18,35 +18,27 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.conditions[?(@.type=="Accepted")].status
       name: Accepted
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Enforced")].status
       name: Enforced
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Suspended")].status
       name: Suspended
-      priority: 0
       type: string
     - jsonPath: .status.instances.summary
       name: Instances
-      priority: 0
       type: string
     - jsonPath: .status.caches[*].hitRatePercent
       name: Hit%
-      priority: 0
       type: integer
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .spec.targetRefs[*].name
       name: Target
-      priority: 0
       type: string
     - jsonPath: .status.revision
       name: Revision
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Accepted")].reason
       name: Reason
@@ -54,7 +46,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1alpha1
     schema:
@@ -1421,35 +1412,27 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.conditions[?(@.type=="Accepted")].status
       name: Accepted
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Enforced")].status
       name: Enforced
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Suspended")].status
       name: Suspended
-      priority: 0
       type: string
     - jsonPath: .status.instances.summary
       name: Instances
-      priority: 0
       type: string
     - jsonPath: .status.caches[*].hitRatePercent
       name: Hit%
-      priority: 0
       type: integer
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .spec.targetRefs[*].name
       name: Target
-      priority: 0
       type: string
     - jsonPath: .status.revision
       name: Revision
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Accepted")].reason
       name: Reason
@@ -1457,7 +1440,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1
     schema:

@@ -18,23 +18,18 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.mode
       name: Mode
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
-      priority: 0
       type: string
     - jsonPath: .status.server
       name: Server
-      priority: 0
       type: string
     - jsonPath: .status.workloadLogins
       name: Users
-      priority: 0
       type: string
     - jsonPath: .status.evictionPolicy
       name: Eviction
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Reason
@@ -42,7 +37,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1alpha1
     schema:
@@ -419,23 +413,18 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .spec.mode
       name: Mode
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
-      priority: 0
       type: string
     - jsonPath: .status.server
       name: Server
-      priority: 0
       type: string
     - jsonPath: .status.workloadLogins
       name: Users
-      priority: 0
       type: string
     - jsonPath: .status.evictionPolicy
       name: Eviction
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Reason
@@ -443,7 +432,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1
     schema:

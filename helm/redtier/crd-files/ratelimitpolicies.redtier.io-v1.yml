@@ -20,31 +20,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.conditions[?(@.type=="Accepted")].status
       name: Accepted
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Enforced")].status
       name: Enforced
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Suspended")].status
       name: Suspended
-      priority: 0
       type: string
     - jsonPath: .status.instances.summary
       name: Instances
-      priority: 0
       type: string
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .spec.targetRefs[*].name
       name: Target
-      priority: 0
       type: string
     - jsonPath: .status.revision
       name: Revision
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Accepted")].reason
       name: Reason
@@ -52,7 +45,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1alpha1
     schema:
@@ -1370,31 +1362,24 @@ spec:
   - additionalPrinterColumns:
     - jsonPath: .status.conditions[?(@.type=="Accepted")].status
       name: Accepted
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Enforced")].status
       name: Enforced
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Suspended")].status
       name: Suspended
-      priority: 0
       type: string
     - jsonPath: .status.instances.summary
       name: Instances
-      priority: 0
       type: string
     - jsonPath: .spec.clusterRef.name
       name: Cluster
-      priority: 0
       type: string
     - jsonPath: .spec.targetRefs[*].name
       name: Target
-      priority: 0
       type: string
     - jsonPath: .status.revision
       name: Revision
-      priority: 0
       type: string
     - jsonPath: .status.conditions[?(@.type=="Accepted")].reason
       name: Reason
@@ -1402,7 +1387,6 @@ spec:
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
-      priority: 0
       type: date
     name: v1
     schema:

@@ -130,6 +130,10 @@ final class CrdFiles {
                     .sort(Comparator.comparingInt(
                             (CustomResourceColumnDefinition c) -> declared.indexOf(c.getName()))));
             definition.getSpec().getVersions().forEach(version -> {
+                // The API server omits a priority of 0, and Argo CD would report the difference for ever.
+                version.getAdditionalPrinterColumns().stream()
+                        .filter(column -> Integer.valueOf(0).equals(column.getPriority()))
+                        .forEach(column -> column.setPriority(null));
                 QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema());
                 DurationHints.addTo(version.getSchema().getOpenAPIV3Schema());
             });
