@@ -82,6 +82,7 @@ nav:
       - stored-formats.md
       - embedded-cluster.md
       - real-cluster.md
+      - test-results.md
       - benchmarks.md
       - security-policy.md
 
@@ -91,11 +92,12 @@ extra:
     changelog.md: CHANGELOG.md
     security-policy.md: SECURITY.md
     benchmarks.md: dev/benchmarks/README.md
+    test-results.md: dev/test-results.md
     sample-app.md: sample-app/README.md
   # Factors for the search rank. Guides come before the pages that mention every feature.
   search_boost:
     0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,
-          changelog.md, benchmarks.md, contributing.md, design.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
+          changelog.md, benchmarks.md, test-results.md, contributing.md, design.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
 
 validation:
   omitted_files: warn
@@ -107,6 +109,7 @@ hooks:
   - dev/site/hooks/github_markdown.py
   - dev/site/hooks/repository_links.py
   - dev/site/hooks/extra_files.py
+  - dev/site/hooks/redirects.py
 
 theme:
   name: material

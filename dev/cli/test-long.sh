@@ -134,9 +134,9 @@ write_part_tables() {
   [ -n "$written" ] || usage_error "test --parts --tables: only the parts chaos and versions have tables"
 }
 
-# write_table resilience|versions: updates that page of the manual from the results in operator/target.
+# write_table resilience|versions: updates those tables of dev/test-results.md from the results in operator/target.
 write_table() {
   (cd "$ROOT" && ./mvnw -q -B -ntp -pl operator -am package -Dquarkus.build.skip -Djapicmp.skip "-Dtest=${1^}TableTest" \
     -Dsurefire.failIfNoSpecifiedTests=false "-D$1.update")
-  say "Wrote the tables of docs/$1.md"
+  say "Wrote the $1 tables of dev/test-results.md"
 }

@@ -37,7 +37,7 @@ final class Summaries {
     private String headline() {
         String decisions = "limiter-peers / Bucket4j / 64";
         String hits = "cache-hit / the same through Lettuce / 64";
-        String limited = "sidecar-limited-nginx / nginx / 32";
+        String limited = "gateway-traefik / Traefik's Redis rate limit / 32";
         String cached = "sidecar-near-cached-unlimited-nginx / nginx / 32";
         return header("Measurement", "Redtier", "Comparison")
                 + row(
@@ -51,9 +51,9 @@ final class Summaries {
                         times("library", hits) + " Lettuce, "
                                 + times("library", "cache-hit / the same through Valkey GLIDE / 64") + " Valkey GLIDE")
                 + row(
-                        "Requests through the sidecar, with a rate limit",
-                        rate("sidecar", limited) + "/s",
-                        times("sidecar", limited) + " nginx")
+                        "Requests through Traefik, with a rate limit in Redis",
+                        rate("gateway", limited) + "/s",
+                        times("gateway", limited) + " Traefik's own limit")
                 + row(
                         "Responses from the sidecar's memory, without a rate limit",
                         rate("sidecar", cached) + "/s",

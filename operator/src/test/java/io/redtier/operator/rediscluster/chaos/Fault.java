@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
-/** What happens to a RedisCluster while clients write to it; the order is that of the table in docs/resilience.md. */
+/** What happens to a RedisCluster while clients write to it; the order is that of the table in dev/test-results.md. */
 enum Fault {
     RollingRestart(true, "rolling restart of all pods"),
     RollingRestartWithSlowReplica(true, "rolling restart with a slow replica"),

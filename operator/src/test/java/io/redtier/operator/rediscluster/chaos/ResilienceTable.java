@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The tables of docs/resilience.md. Pure. */
+/** The tables of dev/test-results.md. Pure. */
 final class ResilienceTable {
 
     static final String BEGIN = "<!-- begin of what ./redtier test --chaos writes -->";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class ResilienceTableTest {
 
-    private static final Path DOCUMENT = Path.of("../docs/resilience.md");
+    private static final Path DOCUMENT = Path.of("../dev/test-results.md");
 
     @Test
     void plannedChangesAndAccidentsHaveATableEachAndTheLastResultCounts() {

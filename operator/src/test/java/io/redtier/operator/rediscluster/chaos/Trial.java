@@ -28,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class Trial {
 
-    /** Gets a line of JSON for each trial, from which docs/resilience.md is made. */
+    /** Gets a line of JSON for each trial, from which dev/test-results.md is made. */
     static final Path RESULTS = Path.of("target/resilience.jsonl");
 
     private static final Logger LOG = Logger.getLogger(Trial.class);

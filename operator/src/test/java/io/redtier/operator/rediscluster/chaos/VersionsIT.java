@@ -29,7 +29,7 @@ import redis.clients.jedis.Jedis;
 
 /**
  * Each supported server in each mode, while clients write: it takes the place of the line before it, is scaled, and survives the loss of its
- * primary. The table of docs/versions.md is made from it. The system properties {@code versions.servers} and
+ * primary. The table of dev/test-results.md is made from it. The system properties {@code versions.servers} and
  * {@code versions.modes} select a part, as regular expressions such as {@code REDIS_8_8|VALKEY_9_1} and {@code Sentinel}.
  */
 @ExtendWith(Arena.Provider.class)

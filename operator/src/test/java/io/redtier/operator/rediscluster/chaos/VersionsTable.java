@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of docs/versions.md. Pure. */
+/** The table of dev/test-results.md. Pure. */
 final class VersionsTable {
 
     static final String BEGIN = "<!-- begin of what ./redtier test --versions writes -->";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class VersionsTableTest {
 
-    private static final Path DOCUMENT = Path.of("../docs/versions.md");
+    private static final Path DOCUMENT = Path.of("../dev/test-results.md");
 
     @Test
     void eachServerHasALineForEachModeAndTheLastRunCounts() {
