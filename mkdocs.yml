@@ -11,23 +11,26 @@ nav:
   - Home: index.md
   - Get started:
       - Quickstart: quickstart.md
+      - concepts.md
       - When to choose Redtier: comparison.md
       - Install: install.md
       - Platforms: platforms.md
-      - Production checklist: production.md
+      - Production: production.md
       - Upgrade and roll back: upgrade.md
   - Operate Redis:
       - rediscluster.md
+      - storage.md
       - resilience.md
       - maintenance.md
-      - quotas.md
       - memory-usage.md
+      - resources.md
       - Backup and migration:
           - backup.md
           - velero.md
           - change-mode.md
           - migrate.md
-          - migrate-cloud.md
+          - migration-sources.md
+          - standby.md
       - Network and security:
           - networking.md
           - tls.md

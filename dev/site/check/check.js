@@ -20,6 +20,9 @@ const SEARCHES = {
 };
 // Former addresses, and where the browser must arrive.
 const REDIRECTS = {
+  "quotas.html": "resources.html",
+  "quotas.html#rbac": "resources.html#rbac",
+  "quotas.html#memory-headroom": "memory-usage.html#memory-limit",
   "resilience.html#results": "test-results.html#results",
 };
 const SAMPLE_PAGES = ["index.html", "api-rediscluster.html", "performance.html", "javadoc/index.html"];

@@ -198,7 +198,7 @@ public interface FeatureConditions {
     interface MemoryAtRisk {
         ConditionType TYPE = badIfTrue(
                 "MemoryAtRisk",
-                "Present while a container has too little [memory headroom](quotas.md#memory-headroom).");
+                "Present while a container has too little [memory headroom](memory-usage.md#memory-limit).");
         Reason MAX_MEMORY_LOWERED = TYPE.warning(
                 "MaxMemoryLowered",
                 "The memory limit from the namespace is too low for `maxMemory`, so Redis runs with a lower value.");
