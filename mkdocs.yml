@@ -42,15 +42,15 @@ nav:
   - Use from apps:
       - clients.md
       - policies.md
+      - caches.md
+      - tags.md
+      - locks-and-queues.md
       - local-development.md
       - add-redtier.md
       - framework-caches.md
-      - tags.md
       - sidecar.md
       - local-api.md
-      - origin.md
       - advice.md
-      - queue-operations.md
       - external-redis.md
       - patterns.md
       - Sample app: sample-app.md
@@ -58,8 +58,6 @@ nav:
           - rate-limits.md
           - api-limits.md
           - gateways.md
-          - rate-limit-service.md
-          - limits-in-memory.md
   - Reference:
       - guarantees.md
       - Kubernetes API:
@@ -71,7 +69,6 @@ nav:
           - api-ratelimitpolicy.md
       - runtime.md
       - Javadoc: javadoc/index.html
-      - instance-health.md
       - kubectl.md
       - metrics.md
       - tracing.md
