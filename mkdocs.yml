@@ -77,9 +77,10 @@ nav:
       - changelog.md
   - Contribute:
       - contributing.md
-      - design.md
+      - architecture.md
       - design-decisions.md
       - stored-formats.md
+      - dev.md
       - embedded-cluster.md
       - real-cluster.md
       - test-results.md
@@ -91,13 +92,14 @@ extra:
   outside_pages:
     changelog.md: CHANGELOG.md
     security-policy.md: SECURITY.md
+    dev.md: dev/README.md
     benchmarks.md: dev/benchmarks/README.md
     test-results.md: dev/test-results.md
     sample-app.md: sample-app/README.md
   # Factors for the search rank. Guides come before the pages that mention every feature.
   search_boost:
     0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,
-          changelog.md, benchmarks.md, test-results.md, contributing.md, design.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
+          changelog.md, benchmarks.md, test-results.md, contributing.md, architecture.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
 
 validation:
   omitted_files: warn
