@@ -8,28 +8,28 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A {@link Cache} for callers that must not wait, such as event loops. It is the same cache: values, leases, near cache
- * and figures are shared with the other form, and the policy applies alike. Thread-safe.
+ * The non-blocking form of a {@link Cache}, for callers such as event loops. Both forms share their values, leases,
+ * near cache, metrics and policy. Thread-safe.
  *
- * <p>No method throws or waits for Redis; failures are in the stages. A few threads of the library send the calls of
- * all callers together. Others complete the stages, and so run what depends on them, and loaders; what is known at once
- * is complete when the method returns. A callback that blocks delays no others, since threads are added, up to 256. It
- * must not wait for another stage of the library, which may need the last of them: compose them instead. Operations
- * that do not follow each other by their stages may take effect in any order.
+ * <p>No method waits for Redis. On failure, the returned stage completes exceptionally. A stage whose result is known
+ * immediately is already complete. Operations that are not chained through their stages can take effect in any order.
  *
- * <p>At most 100 000 operations of a {@link Redtier} may be under way; more fail with {@link
- * java.util.concurrent.RejectedExecutionException}. Closing the {@link Redtier} fails those under way with {@link
- * IllegalStateException}.
+ * <p>A few library threads send the calls of all callers in batches. Other threads run loaders and callbacks. If a
+ * callback blocks, the library adds threads, up to 256. A callback must not wait for another stage of the library,
+ * which may need the last thread. Compose the stages instead.
  *
- * @param <T> type of the values, written as JSON
+ * <p>At most 100,000 operations of a {@link Redtier} can be in progress. Further operations fail with {@link
+ * java.util.concurrent.RejectedExecutionException}. Closing the {@link Redtier} fails the operations in progress with
+ * {@link IllegalStateException}.
+ *
+ * @param <T> the type of the values, which are stored as JSON
  */
 public interface AsyncCache<T> {
     /**
-     * As {@link Cache#get}: a miss is loaded by one of all processes, while the others wait for up to {@code maxWait} of
-     * the policy.
+     * Returns the value of a key, and loads it after a miss, as {@link Cache#get} does.
      *
-     * @return fails with what the loader failed with, with {@link LoadRejectedException} only with a {@code loadLimit}, and with {@link RedisUnavailableException} only with {@code
-     * onRedisFailure: Fail}
+     * @return a stage that fails with the loader's error, with {@link LoadRejectedException} only with a {@code
+     *     loadLimit}, and with {@link RedisUnavailableException} only with {@code onRedisFailure: Fail}
      */
     CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader);
 
@@ -45,43 +45,43 @@ public interface AsyncCache<T> {
         throw new UnsupportedOperationException(getClass().getName() + " does not support leases");
     }
 
-    /** As {@link Cache#put(String, Object)}; what that throws is in the stage. */
+    /** Stores a value, as {@link Cache#put(String, Object)} does. */
     CompletionStage<Boolean> put(String key, T value);
 
-    /** As {@link Cache#invalidate}. */
+    /** Removes a value, as {@link Cache#invalidate} does. */
     CompletionStage<Boolean> invalidate(String key);
 
-    /** As {@link Cache#invalidateAll()}. */
+    /** Invalidates all values, as {@link Cache#invalidateAll()} does. */
     CompletionStage<Boolean> invalidateAll();
 
-    /** As {@link Cache#tagged}; unlike the other methods, it throws. */
+    /** Returns a view that tags its values, as {@link Cache#tagged} does. An invalid tag throws immediately. */
     default AsyncCache<T> tagged(String... tags) {
         List<String> fixed = List.of(tags);
         return taggedBy((key, value) -> fixed);
     }
 
-    /** As {@link #tagged}, with tags that are derived from each value. The tags of this view are kept. */
+    /** Returns a view like {@link #tagged} that derives tags from each value, in addition to the tags of this view. */
     default AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
     }
 
-    /** As {@link Cache#invalidateTags(Collection)}; what that throws is in the stage. */
+    /** Invalidates the values with any of these tags, as {@link Cache#invalidateTags(Collection)} does. */
     default CompletionStage<Boolean> invalidateTags(Collection<String> tags) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
     }
 
-    /** As {@link #invalidateTags(Collection)}. */
+    /** Invalidates these tags, as {@link #invalidateTags(Collection)} does. */
     default CompletionStage<Boolean> invalidateTags(String... tags) {
         return invalidateTags(Arrays.asList(tags));
     }
 
-    /** As {@link Cache#withTtl(Duration)}. */
+    /** Returns a view with a shorter TTL, as {@link Cache#withTtl(Duration)} does. */
     default AsyncCache<T> withTtl(Duration ttl) {
         Objects.requireNonNull(ttl, "ttl");
         return withTtl((key, value) -> ttl);
     }
 
-    /** As {@link Cache#withTtl(CacheExpiry)}. */
+    /** Returns a view with a TTL for each value, as {@link Cache#withTtl(CacheExpiry)} does. */
     default AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support a TTL per value");
     }

@@ -9,10 +9,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A cache of the policy document. Its policy is looked up at each call, so a change takes effect at once. Thread-safe.
- * Keys are 1 to 1024 characters; others give an IllegalArgumentException.
+ * A cache that all processes of its policy share. The policy is looked up at each call, so a change takes effect
+ * immediately. Thread-safe.
  *
- * @param <T> type of the values, written as JSON
+ * <p>A key has 1 to 1024 characters. Methods throw {@link IllegalArgumentException} for any other key.
+ *
+ * @param <T> the type of the values, which are stored as JSON
  */
 public interface Cache<T> {
     /**
@@ -33,111 +35,111 @@ public interface Cache<T> {
     Lookup<T> get(String key, CacheLoader<? extends T> loader);
 
     /**
-     * One property of a value. Where values are stored as {@code Hash}, usually only that field and one short field are
-     * read, in one round trip; else, and on a miss, it is taken from the value as {@link #get} gives it.
+     * Returns one property of a value. With the storage format {@code Hash}, a hit usually reads only that field and
+     * one short field, in one round trip. Otherwise, the property is taken from the result of {@link #get}.
      *
-     * @param field the property's name in JSON
-     * @param type  what to read it as
-     * @return the property; null if there is no such thing, or it has no such property
-     * @throws IllegalArgumentException if it cannot be read as this type
+     * @param field the name of the property in JSON
+     * @param type the type to read the property as
+     * @return the property, whose value is null if the item or the property does not exist
+     * @throws IllegalArgumentException if the property cannot be read as this type
      */
     <F> Lookup<F> getField(String key, String field, Class<F> type, CacheLoader<? extends T> loader);
 
     /**
-     * The values of many keys: a pipelined read, and where some are missing, one call of the loader for all that no
-     * other process is loading, and two pipelined round trips more. Keys that others load are waited for, after this
-     * call's own are stored, up to {@code maxWait} and then loaded without being stored, by one more call of the
-     * loader.
+     * Returns the values of many keys with one pipelined read. After misses, the loader is called once for all keys
+     * that no other process is loading, which costs two more round trips. The call then waits up to {@code maxWait} for
+     * the other keys, and loads those that are still missing without storing them.
      *
-     * @param keys any number; asked for up to 1000 at a time, fewer where the values are large
-     * @return a {@link Lookup} for each key, in their order
-     * @throws CacheLoadException        if the loader threw a checked exception, or returned null; unchecked ones pass
-     * unchanged. Nothing is stored of what it was asked for.
-     * @throws LoadRejectedException     only with a {@code loadLimit}, if the call cannot wait any longer for its load
+     * @param keys any number of keys, which are read in batches of up to 1000, or fewer if the values are large
+     * @return a {@link Lookup} for each key, in the same order
+     * @throws CacheLoadException if the loader threw a checked exception or returned null. Unchecked exceptions pass
+     *     unchanged. No value of that load is stored
+     * @throws LoadRejectedException only with a {@code loadLimit}, if the call cannot wait any longer for its load
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     Map<String, Lookup<T>> getAll(Collection<String> keys, BulkCacheLoader<? extends T> loader);
 
     /**
-     * As {@link #put(String, Object)} for many values, in one pipelined round trip for each 1000, or 4 MiB.
+     * Stores many values like {@link #put(String, Object)}, with one round trip per 1000 values or 4 MiB.
      *
-     * @return whether all were stored
+     * @return whether all values were stored
      */
     boolean putAll(Map<String, ? extends T> values);
 
     /**
-     * As {@link #invalidate} for many keys, in one pipelined round trip for each 1000.
+     * Removes many values like {@link #invalidate}, with one round trip per 1000 keys.
      *
-     * @return false if Redis is unavailable: some old values may then be served until their ttl ends
+     * @return false if Redis is unavailable. Old values may then be served until their TTL expires
      */
     boolean invalidateAll(Collection<String> keys);
 
     /**
-     * Loads what will be asked for most, to be called when the application starts: in the background, as soon as there
-     * are a policy and Redis. Where the policy has {@code warmUp}, one process does it, as {@link #getAll} does; what
-     * is in the cache already is not loaded.
+     * Preloads values in the background, as soon as the policy and Redis are available. Call this method when the app
+     * starts. If the policy has {@code warmUp}, one process loads the missing keys as {@link #getAll} does.
      *
-     * @return what became of it; fails with what {@code keys} or {@code loader} threw, and is then left to another
-     * process to start. Cancelled if this instance is closed before.
+     * @return the result. If {@code keys} or {@code loader} throws, the future fails, and a process that starts later
+     *     tries again. Closing the {@link Redtier} cancels the future
      */
     CompletableFuture<WarmUp> warmUp(WarmUpKeys keys, BulkCacheLoader<? extends T> loader);
 
     /**
-     * Stores a value and ends any load of this key that is under way. Null stores "there is no such thing" where the
-     * policy has a negative ttl, else it invalidates.
+     * Stores a value. A load of this key that is in progress does not store its result. Null caches the item's absence
+     * if the policy has a {@code negativeTtl}, and otherwise invalidates the key.
      *
-     * <p>With strategy {@code WriteBehind} it is kept in Redis and written to the origin later, see {@link
-     * WriteBehind}; a value that is too large, or would lose data as JSON, is an IllegalArgumentException then. The first
-     * read after it counts as a load.
+     * <p>With the strategy {@code WriteBehind}, the change is recorded in Redis and {@linkplain WriteBehind written to
+     * the origin later}. The first read after the change counts as a load.
      *
-     * @return whether it was stored; false if it is too large (the key is invalidated then) or Redis is unavailable
-     * @throws RedisUnavailableException  only with {@code onRedisFailure: Fail}, or strategy {@code WriteBehind}
-     * @throws WriteBehindFullException   if too many changes wait to be written
+     * @return false if the value was not stored, for example because Redis is unavailable. A value that is too large
+     *     invalidates the key
+     * @throws IllegalArgumentException with {@code WriteBehind}, if the value is too large or would lose data as JSON
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail} or {@code WriteBehind}
+     * @throws WriteBehindFullException if too many changes are pending
      */
     boolean put(String key, T value);
 
     /**
-     * Changes the origin by the writer, and the cache as the policy says: strategy {@code WriteThrough} or {@code
-     * invalidation: Update} caches the value, else it is removed and the next read loads it. Costs two round trips.
+     * Writes a value to the origin through the writer, and updates the cache in two round trips. With the strategy
+     * {@code WriteThrough} or with {@code invalidation: Update}, the new value is cached. Otherwise, the next read
+     * loads it.
      *
-     * <p>The cached value is removed before the writer is called, and reads wait for the outcome as for a load; so
-     * neither a process that dies in between nor a load of the former value leaves an old value behind. Where writes of
-     * one key overlap, the one that ends last leaves nothing cached, since only the origin knows which was the last.
-     * Where the writer fails, nothing is cached.
+     * <p>The cached value is removed before the writer is called, and reads wait for the writer as for a load. Neither
+     * a crash nor a concurrent load can therefore leave the old value behind. Nothing is cached if the writer fails, or
+     * if writes to the key overlap, because only the origin knows their order.
      *
-     * @param value null: there shall be no such thing
-     * @return false if Redis was unavailable after the writer had succeeded: an old value may then be served until its
-     * ttl ends
-     * @throws CacheWriteException       if the writer threw a checked exception; unchecked ones pass unchanged
-     * @throws IllegalArgumentException  if the value cannot be written as JSON; the writer is not called then
-     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail} and before the writer is called
+     * @param value the new value, or null if the item no longer exists
+     * @return false if Redis was unavailable after the writer had succeeded. An old value may then be served until its
+     *     TTL expires
+     * @throws CacheWriteException if the writer threw a checked exception. Unchecked exceptions pass unchanged
+     * @throws IllegalArgumentException if the value cannot be written as JSON. The writer is not called
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}, before the writer is called
      */
     boolean put(String key, T value, CacheWriter<? super T> writer);
 
     /**
-     * Removes a value, to be called after its origin has changed. A load under way will not store what it read.
+     * Removes a value. Call this method after the origin has changed. A load that is in progress does not store its
+     * result.
      *
-     * @return false if Redis is unavailable: an old value may then be served until its ttl ends
+     * @return false if Redis is unavailable. An old value may then be served until its TTL expires
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     boolean invalidate(String key);
 
     /**
-     * Invalidates all values at the cost of one write, to be called after their origin has changed as a whole. Loads
-     * under way will not be served to others. This process sees it at once, others within a second, and at once if they
-     * keep a near cache.
+     * Invalidates all values with a single write. The results of loads in progress are not served to other callers.
+     * This process sees the effect immediately. Other processes see it within a second, or immediately if they have a
+     * near cache.
      *
-     * @return false if Redis is unavailable: old values may then be served until their ttl ends
+     * @return false if Redis is unavailable. Old values may then be served until their TTL expires
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     boolean invalidateAll();
 
     /**
-     * What is known of a key at this moment, for people who ask why a read did what it did. Changes, loads and counts
-     * nothing. One round trip to the primary, and one more where nothing was read in the last second. A value that
-     * waits to be written behind is not in it until it was read.
+     * Returns the current state of a key for diagnostics, without changing, loading or counting anything. The call
+     * takes one round trip to the primary, or two if nothing was read in the last second. A pending write-behind change
+     * appears only after it was read.
      *
-     * @throws UnknownPolicyException if the document does not hold this cache
+     * @throws UnknownPolicyException if no policy declares this cache
      */
     CacheExplanation explain(String key);
 
@@ -153,7 +155,7 @@ public interface Cache<T> {
         return taggedBy((key, value) -> fixed);
     }
 
-    /** As {@link #tagged}, with tags that are derived from each value. The tags of this view are kept. */
+    /** Returns a view like {@link #tagged} that derives tags from each value, in addition to the tags of this view. */
     default Cache<T> taggedBy(CacheTagger<? super T> tagger) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
     }
@@ -170,7 +172,7 @@ public interface Cache<T> {
         throw new UnsupportedOperationException(getClass().getName() + " does not support tags");
     }
 
-    /** As {@link #invalidateTags(Collection)}. */
+    /** Invalidates these tags, as {@link #invalidateTags(Collection)} does. */
     default boolean invalidateTags(String... tags) {
         return invalidateTags(Arrays.asList(tags));
     }

@@ -5,33 +5,39 @@ import java.util.Optional;
 /**
  * The result of a cache lookup.
  *
- * @param value  the value; null if there is no such thing
- * @param source where it came from
+ * @param value  the value, or null if the item does not exist
+ * @param source where the value came from
  * @param <T>    type of the value
  */
 public record Lookup<T>(T value, Source source) {
     /** Where a value came from. */
     public enum Source {
-        /** From Redis. */
+        /** The value came from Redis. */
         HIT,
-        /** Redis remembers that there is no such thing. */
+        /** Redis has cached that the item does not exist. */
         NEGATIVE_HIT,
-        /** From the memory of this process, where the policy allows that; also that there is no such thing. */
+        /** The value, or the item's absence, came from the near cache of this process. */
         NEAR_HIT,
-        /** From the memory of this process and possibly old: Redis is unavailable or the load was rejected, and the policy allows that. */
+        /**
+         * The value came from the near cache and may be outdated, because Redis is unavailable or the load was
+         * rejected.
+         */
         STALE,
-        /** From the loader; stored unless it is too large or was invalidated during the load. */
+        /** The loader returned the value. It was stored, unless it is too large or was invalidated during the load. */
         LOADED,
-        /** From the loader of this or another caller, and not stored: Redis or its policy is unavailable, or another loader took too long. */
+        /**
+         * The loader of this or another caller returned the value, and it was not stored. Redis or the policy is
+         * unavailable, or another load took too long.
+         */
         BYPASS
     }
 
-    /** The value, or empty if there is no such thing. */
+    /** Returns the value, or empty if the item does not exist. */
     public Optional<T> asOptional() {
         return Optional.ofNullable(value);
     }
 
-    /** Whether the value came from the cache. */
+    /** Returns whether the value came from Redis or the near cache. */
     public boolean isHit() {
         return source != Source.LOADED && source != Source.BYPASS;
     }

@@ -6,42 +6,43 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A work queue of the policy document. Its policy is looked up at each call. Thread-safe.
+ * A queue of jobs that all processes of its policy share. The policy is looked up at each call. Thread-safe.
  *
- * <p>A job is handed out at least once, and again if its worker died, so handlers must bear a repetition. There is no
- * order. Redis replicates asynchronously: a crash of the primary can lose the jobs of the last moment.
+ * <p>A job runs at least once, and again if its worker dies, so handlers must be idempotent. The order of jobs is not
+ * guaranteed. Redis replicates asynchronously, so a crash of the primary can lose the latest jobs.
  *
- * <p>Methods throw {@link RedisUnavailableException} while Redis is unavailable and {@link UnknownPolicyException} if
- * the document does not hold this queue.
+ * <p>Methods throw {@link RedisUnavailableException} while Redis is unavailable, and {@link UnknownPolicyException} if
+ * no policy declares this queue.
  *
- * @param <T> type of the payloads, written as JSON of at most 1 MiB
+ * @param <T> the type of the payloads, which are stored as JSON of at most 1 MiB
  */
 public interface Queue<T> {
-    /** Adds a job that is ready at once, see {@link #addAll}. */
+    /** Adds a job that is due immediately. See {@link #addAll} for the exceptions. */
     Added add(T payload);
 
-    /** Adds one job, see {@link #addAll}. */
+    /** Adds a job with an optional ID and delay. See {@link #addAll} for the exceptions. */
     Added add(NewJob<? extends T> job);
 
     /**
-     * Adds jobs, a thousand in one round trip. All are checked before the first is sent.
+     * Adds jobs, 1000 per round trip. All jobs are validated before the first is sent.
      *
-     * @return what became of each, in their order
-     * @throws IllegalArgumentException  if a payload is null or too large, cannot be written as JSON or would lose data
-     * as JSON, or an id is too long; nothing was added
-     * @throws RedisUnavailableException if Redis did not answer: some may have been added, which a second call with the
-     * same ids does not add again
+     * @return the result for each job, in the same order
+     * @throws IllegalArgumentException if a payload is null or too large, cannot be written as JSON or would lose data
+     *     as JSON, or if an ID is too long. No job was added
+     * @throws RedisUnavailableException if Redis did not reply. Some jobs may have been added, and a second call with
+     *     the same IDs does not add those again
      */
     List<Added> addAll(Collection<? extends NewJob<? extends T>> jobs);
 
     /**
-     * Runs jobs in this process, as many at once as {@code workers} of the policy, until closed.
+     * Starts running jobs in this process until the result is closed. The policy's {@code workers} sets how many jobs
+     * run concurrently.
      *
-     * @param handler does the work; called by several threads at once
+     * @param handler runs one job; must be thread-safe
      */
     Workers work(JobHandler<? super T> handler);
 
-    /** What became of a job; empty if it is unknown, or forgotten since {@code keepCompleted} is over. */
+    /** Returns the state of a job, or empty if the job is unknown or completed more than {@code keepCompleted} ago. */
     Optional<JobInfo<T>> job(String id);
 
     /**
@@ -53,40 +54,45 @@ public interface Queue<T> {
         throw new UnsupportedOperationException(getClass().getName() + " does not cancel jobs");
     }
 
-    /** Jobs that have failed for good, the newest first: {@code count} of them (1 to 1000), {@code skip} left out. */
+    /**
+     * Returns dead letters, the newest first.
+     *
+     * @param skip the number of newest dead letters to leave out
+     * @param count the maximum number to return, from 1 to 1000
+     */
     List<JobInfo<T>> dead(int skip, int count);
 
-    /** Tries a dead letter again from its first attempt on; false if it is none. */
+    /** Retries a dead letter, starting with its first attempt. Returns false if the job is not a dead letter. */
     boolean requeue(String id);
 
-    /** Forgets a dead letter; false if it is none. */
+    /** Deletes a dead letter. Returns false if the job is not a dead letter. */
     boolean discard(String id);
 
-    /** How many jobs there are. */
+    /** Returns the number of jobs in each state. */
     QueueStats stats();
 
     /**
-     * Hears of what happens to the jobs of all processes, until closed. What happens while the connection is lost is
-     * not heard.
+     * Subscribes to the job events of all processes until the result is closed. Events are lost while the connection is
+     * down.
      *
-     * @param listener called in a thread of the subscription, one call after the other
+     * @param listener is called on a thread of the subscription, for one event at a time
      */
     Listening onEvent(Consumer<JobEvent> listener);
 
     /**
-     * As {@link #onEvent(Consumer)}, and tells from when on events are received.
+     * Subscribes like {@link #onEvent(Consumer)}, and reports when events begin to arrive.
      *
-     * @param subscribed called when the subscription starts, and again after each lost connection
+     * @param subscribed is called when the subscription starts, and again after each lost connection
      */
     default Listening onEvent(Consumer<JobEvent> listener, Runnable subscribed) {
         throw new UnsupportedOperationException(getClass().getName() + " does not report subscriptions");
     }
 
     /**
-     * What became of a job that was to be added.
+     * The result of adding a job.
      *
-     * @param id    its id
-     * @param isNew false if there was a job of this id already, which was left as it is
+     * @param id the ID of the job
+     * @param isNew false if a job with this ID already existed, which stays unchanged
      */
     record Added(String id, boolean isNew) {}
 }

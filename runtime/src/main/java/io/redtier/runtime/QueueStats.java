@@ -3,12 +3,12 @@ package io.redtier.runtime;
 import java.time.Duration;
 
 /**
- * The number of jobs of a queue by state.
+ * The number of jobs of a queue in each state.
  *
- * @param waiting   due, and not being run by a worker
- * @param running   running
- * @param delayed   not due yet
- * @param dead      dead letters; the policy's {@code maxDeadLetters} are kept
- * @param oldestAge how long the oldest waiting job has been ready; 0 if none waits
+ * @param waiting jobs that are due, including those whose worker has not reported for {@code visibilityTimeout}
+ * @param running jobs that a worker is running
+ * @param delayed jobs that are not due yet
+ * @param dead dead letters, of which the policy's {@code maxDeadLetters} are kept
+ * @param oldestAge how long the oldest waiting job has been due, or zero if no job is waiting
  */
 public record QueueStats(long waiting, long running, long delayed, long dead, Duration oldestAge) {}

@@ -32,11 +32,12 @@ import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Gives access to the caches, locks, queues and rate limits of the policy document. One instance per process;
- * thread-safe; to be closed.
+ * Provides the caches, locks, queues and rate limits that a workload's policies declare. Create one instance per process,
+ * and close it at shutdown. Thread-safe.
  *
- * <p>Starts without a document or Redis, and uses both as soon as they are available. A newer document takes effect at
- * once, also on existing handles.
+ * <p>The instance starts without a policy document or Redis, and uses both as soon as they are available. The caches,
+ * locks and queues that it returns look up their policy at each call, so they follow policy changes and can be kept in
+ * fields. Obtaining one does not contact Redis, and does not check its name.
  *
  * <pre>{@code
  * try (Redtier redtier = Redtier.builder().build()) {
@@ -79,45 +80,48 @@ public final class Redtier implements AutoCloseable {
         }
     }
 
-    /** Starts with the defaults of a pod: folders as mounted, or as REDTIER_POLICY_DIR, REDTIER_BINDING_DIR say. */
+    /**
+     * Returns a builder that reads the policies and credentials which are mounted in the pod. The variables {@code
+     * REDTIER_POLICY_DIR} and {@code REDTIER_BINDING_DIR} override their directories.
+     */
     public static Builder builder() {
         return new Builder();
     }
 
     /**
-     * A cache of values of one class; while the document does not hold it, reads go to their loaders.
+     * Returns the cache with this name. While no policy declares the cache, every read calls its loader.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public <T> Cache<T> cache(String name, Class<T> type) {
         return traced.cache(name, handles.cache(name, json.constructType(type)));
     }
 
-    /** As {@link #cache(String, Class)}, for values of a generic type. */
+    /** Returns a {@linkplain #cache(String, Class) cache} for values of a generic type. */
     public <T> Cache<T> cache(String name, TypeReference<T> type) {
         return traced.cache(name, handles.cache(name, json.constructType(type.getType())));
     }
 
     /**
-     * The same cache as {@link #cache(String, Class)}, for callers that must not wait.
+     * Returns the non-blocking form of a {@linkplain #cache(String, Class) cache}.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public <T> AsyncCache<T> asyncCache(String name, Class<T> type) {
         return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type)));
     }
 
-    /** As {@link #asyncCache(String, Class)}, for values of a generic type. */
+    /** Returns a {@linkplain #asyncCache(String, Class) non-blocking cache} for values of a generic type. */
     public <T> AsyncCache<T> asyncCache(String name, TypeReference<T> type) {
         return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type.getType())));
     }
 
-    /** A cache in single steps, for a caller that must hold no thread while it loads; see {@link CacheSteps}. */
+    /** Returns the individual steps of a cache read, for callers that load a value without holding a thread. */
     public <T> CacheSteps<T> cacheSteps(String name, Class<T> type) {
         return handles.steps(name, json.constructType(type));
     }
 
-    /** As {@link #cacheSteps(String, Class)}, for values of a generic type. */
+    /** Returns the {@linkplain #cacheSteps(String, Class) steps of a cache} for values of a generic type. */
     public <T> CacheSteps<T> cacheSteps(String name, TypeReference<T> type) {
         return handles.steps(name, json.constructType(type.getType()));
     }
@@ -132,7 +136,7 @@ public final class Redtier implements AutoCloseable {
         return handles.invalidateTags(tags);
     }
 
-    /** As {@link #invalidateTags}, for callers that must not wait. Failures are in the stage. */
+    /** Performs {@link #invalidateTags} without blocking. On failure, the stage completes exceptionally. */
     public CompletionStage<Boolean> invalidateTagsAsync(Collection<String> tags) {
         objectCaches.clearFallbacks();
         return traced.stage(handles.invalidateTagsAsync(tags));
@@ -163,53 +167,56 @@ public final class Redtier implements AutoCloseable {
     }
 
     /**
-     * The changes of a cache with strategy {@code WriteBehind} that are still to be written. To be kept.
+     * Returns access to the pending changes and dead letters of a cache with the strategy {@code WriteBehind}. No
+     * change reaches the origin until some process calls {@link WriteBehind#flushWith}.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public <T> WriteBehind<T> writeBehind(String name, Class<T> type) {
         return handles.writeBehind(name, json.constructType(type));
     }
 
-    /** As {@link #writeBehind(String, Class)}, of a generic type. */
+    /** Returns the {@linkplain #writeBehind(String, Class) changes of a cache} for values of a generic type. */
     public <T> WriteBehind<T> writeBehind(String name, TypeReference<T> type) {
         return handles.writeBehind(name, json.constructType(type.getType()));
     }
 
     /**
-     * A lock; while the document does not hold it, nobody gets it. To be kept.
+     * Returns the distributed lock with this name, without acquiring it. The lock has a separate owner for each key
+     * that you pass to {@link Lock#acquire} or {@link Lock#tryAcquire}. While no policy declares the lock, these
+     * methods throw {@link UnknownPolicyException}.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public Lock lock(String name) {
         return traced.lock(name, handles.lock(name));
     }
 
     /**
-     * The same lock as {@link #lock}, for callers that must not wait. To be kept.
+     * Returns the non-blocking form of a {@linkplain #lock lock}. Both forms compete for the same keys.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public AsyncLock asyncLock(String name) {
         return traced.asyncLock(name, handles.asyncLock(name));
     }
 
     /**
-     * A queue of jobs whose payloads are of one class; while the document does not hold it, its methods throw. To be
-     * kept.
+     * Returns the queue with this name. This process runs no jobs until you call {@link Queue#work}. While no policy
+     * declares the queue, adding or reading jobs throws {@link UnknownPolicyException}.
      *
-     * @param name its name in the document
+     * @param name the name in the CachePolicy
      */
     public <T> Queue<T> queue(String name, Class<T> type) {
         return handles.queue(name, json.constructType(type), traced.tracing());
     }
 
-    /** As {@link #queue(String, Class)}, for payloads of a generic type. */
+    /** Returns a {@linkplain #queue(String, Class) queue} for payloads of a generic type. */
     public <T> Queue<T> queue(String name, TypeReference<T> type) {
         return handles.queue(name, json.constructType(type.getType()), traced.tracing());
     }
 
-    /** The limiter for all limits of the document. */
+    /** Returns the rate limiter, which applies all limits of the workload. */
     public RateLimiter limiter() {
         return traced.limiter(handles.limiter());
     }
@@ -223,7 +230,7 @@ public final class Redtier implements AutoCloseable {
         return ProbeTokens.redeem(policies, token, Instant.now());
     }
 
-    /** The same limits as {@link #limiter}, for callers that must not wait. */
+    /** Returns the non-blocking form of the {@linkplain #limiter rate limiter}. */
     public AsyncRateLimiter asyncLimiter() {
         return traced.asyncLimiter(handles.asyncLimiter(), handles.limiter());
     }
@@ -234,84 +241,83 @@ public final class Redtier implements AutoCloseable {
     }
 
     /**
-     * Sorted sets, bitmaps and other data structures under the key prefix of the document's only CachePolicy, looked up
-     * at each call: {@link UnknownPolicyException} while there is none, {@link IllegalStateException} if there are
-     * several.
+     * Returns sorted sets, counters and other data structures under the key prefix of the workload's only CachePolicy.
+     * Their operations throw {@link UnknownPolicyException} while the workload has no CachePolicy, and {@link
+     * IllegalStateException} if it has several.
      */
     public RedisData redis() {
         return handles.redis(null);
     }
 
     /**
-     * As {@link #redis()}, where the document has several CachePolicies.
+     * Returns the {@linkplain #redis() data structures} of one of several CachePolicies.
      *
-     * @param policy its name, or {@code <namespace>/<name>}
+     * @param policy the name of the CachePolicy, or {@code <namespace>/<name>}
      */
     public RedisData redis(String policy) {
         Objects.requireNonNull(policy, "policy");
         return handles.redis(policy);
     }
 
-    /** Generation of the document in force; 0 without one. */
+    /** Returns the generation of the policy document in effect, or 0 without a document. */
     public long generation() {
         return health().generation();
     }
 
-    /** Revision of the document in force; empty without one. */
+    /** Returns the revision of the policy document in effect, or an empty string without a document. */
     public String revision() {
         return health().revision();
     }
 
-    /** The document in force; empty without one. */
+    /** Returns the policy document in effect, if there is one. */
     public Optional<PolicyDocument> document() {
         return Optional.ofNullable(policies.current().document());
     }
 
     /**
-     * Calls the listener after each change of the document, in a thread of the library; it must return soon.
-     *
-     * @param listener gets the document that is in force now
+     * Registers a listener that receives each new policy document. The listener runs on a thread of the library, and
+     * must return quickly.
      */
     public void onPolicyChange(Consumer<PolicyDocument> listener) {
         policies.addListener(listener);
     }
 
-    /** The state at this moment, from memory: costs no call to Redis. */
+    /** Returns the current health of this instance, without a call to Redis. */
     public Health health() {
         return policies.health();
     }
 
     /**
-     * Ends all background work and connections, the workers of queues first, as {@link Workers#close} does. Locks still
-     * held run out with their leases.
+     * Stops the queue workers as {@link Workers#close} does, and then all background work and connections. Locks that
+     * are still held expire with their leases.
      */
     @Override
     public void close() {
         handles.close();
     }
 
-    /** Settings of a {@link Redtier}. Not thread-safe. */
+    /** Configures a {@link Redtier}. Not thread-safe. */
     public static final class Builder {
         private final RedtierSettings settings = new RedtierSettings();
 
         private Builder() {}
 
-        /** The folder in which {@code policies.json} is mounted; default {@code /etc/redtier/policy}. */
+        /** Sets the directory of {@code policies.json}. The default is {@code /etc/redtier/policy}. */
         public Builder policyDirectory(Path directory) {
             settings.policyDirectory = Objects.requireNonNull(directory, "policyDirectory");
             return this;
         }
 
-        /** The folder in which credentials are mounted; default {@code /etc/redtier/binding}. */
+        /** Sets the directory of the mounted credentials. The default is {@code /etc/redtier/binding}. */
         public Builder bindingDirectory(Path directory) {
             settings.bindingDirectory = Objects.requireNonNull(directory, "bindingDirectory");
             return this;
         }
 
         /**
-         * A document to start with instead of a mounted one; newer ones are still taken from Redis.
+         * Sets a policy document to use instead of the mounted file. Newer documents in Redis still replace it.
          *
-         * @throws io.redtier.runtime.document.InvalidDocumentException with all errors if anything is wrong with it
+         * @throws io.redtier.runtime.document.InvalidDocumentException if the document is invalid, with all errors
          */
         public Builder document(PolicyDocument given) {
             settings.document = PolicyDocuments.read(PolicyDocuments.write(given));
@@ -343,7 +349,9 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /** Where to count; default: nowhere. Meters start with {@code redtier.}. */
+        /**
+         * Sets the registry for the metrics, whose names start with {@code redtier.}. By default, none are exported.
+         */
         public Builder meterRegistry(MeterRegistry registry) {
             settings.meters = Objects.requireNonNull(registry, "meterRegistry");
             return this;
@@ -361,16 +369,17 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /** Writes and reads cached values; default: Jackson with the modules on the class path. */
+        /**
+         * Sets the mapper for cached values and job payloads. The default has the Jackson modules on the class path.
+         */
         public Builder objectMapper(ObjectMapper mapper) {
             settings.json = Objects.requireNonNull(mapper, "objectMapper");
             return this;
         }
 
         /**
-         * Longest wait for the reply of one command, 10 ms to 10 s; default 500 ms. Waiting for a free connection and
-         * connecting may each add half of it. With its one repeat, a call to a Redis that has gone silent ends within
-         * three times the timeout.
+         * Sets how long to wait for the reply to a command, from 10 ms to 10 s. The default is 500 ms. A call to an
+         * unresponsive Redis fails within three times this value, which includes connecting and one retry.
          */
         public Builder commandTimeout(Duration timeout) {
             RedtierSettings.check(
@@ -382,9 +391,9 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * How long locks, queues and other data go on trying while Redis is unavailable, such as during a failover or
-         * while it misses replicas (NOREPLICAS), before they throw: after 50 ms, then after pauses that double up to 1 s. Only what is safe to repeat; caches
-         * and limits do at once what {@code onRedisFailure} says. 0 to 1 min; default 0.
+         * Sets how long locks, queues and data structures retry while Redis is unavailable or rejects writes with
+         * {@code NOREPLICAS}, from 0 to 1 minute. The default is 0. The delay starts at 50 ms, and doubles up to 1 s.
+         * Only calls that are safe to repeat are retried. Caches and limits follow {@code onRedisFailure} immediately.
          */
         public Builder retryFor(Duration time) {
             RedtierSettings.check(!time.isNegative() && time.toSeconds() <= 60, "retryFor " + time, "0 to 1 min");
@@ -392,7 +401,10 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /** Connections per Redis cluster, 1 to 1000; default 16. Those that listen to channels come on top. */
+        /**
+         * Sets the maximum number of connections per Redis cluster, from 1 to 1000. The default is 16. Subscriptions
+         * use additional connections.
+         */
         public Builder maxConnections(int connections) {
             RedtierSettings.check(
                     connections >= 1 && connections <= 1000, "maxConnections " + connections, "1 to 1000");
@@ -401,8 +413,8 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * How people know this instance, as it stands in the status of policies; default: the host's name, in a pod the
-         * pod's.
+         * Sets the name of this instance in the status of policies. The default is the host name, which in a pod is the
+         * pod's name.
          */
         public Builder instanceName(String name) {
             settings.instanceName = Objects.requireNonNull(name, "instanceName");
@@ -410,11 +422,10 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * Whether calls of several threads that come while the connections are busy are sent together, and decisions
-         * about limits among them become one script call; default true, or as the system property
-         * {@code redtier.sharedRoundTrips} or REDTIER_SHARED_ROUND_TRIPS says. Four connections carry all calls then, and
-         * each call keeps its own reply, error and time-out; an interrupted thread loses its own call only. Without it
-         * each call is a round trip of its own on one of {@link #maxConnections}.
+         * Sets whether concurrent calls share a round trip while the connections are busy. Four connections then carry
+         * all calls. Each call keeps its own reply, error and timeout, and an interrupt affects only its own call. With
+         * false, each call needs one of the {@link #maxConnections}. The default is true, unless the system property
+         * {@code redtier.sharedRoundTrips} or REDTIER_SHARED_ROUND_TRIPS is false.
          */
         public Builder sharedRoundTrips(boolean shared) {
             settings.sharedRoundTrips = shared;
@@ -441,23 +452,23 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /** The time of this process; default the system's. For tests: Redis' clock is another. */
+        /** Sets the clock of this process, for tests. The clock of Redis is not affected. */
         public Builder time(Time given) {
             settings.time = Objects.requireNonNull(given, "time");
             return this;
         }
 
-        /** A listener that also hears of the first document, see {@link Redtier#onPolicyChange}. */
+        /** Adds a {@linkplain Redtier#onPolicyChange listener} that also receives the first policy document. */
         public Builder onPolicyChange(Consumer<PolicyDocument> listener) {
             settings.listeners.add(Objects.requireNonNull(listener, "listener"));
             return this;
         }
 
         /**
-         * Addresses that pass on requests of several clients and whose word about them is not believed: limits by
-         * address count these clients as one, and the status of their policies says so. Default: none.
+         * Sets the source of the addresses of proxies that are not trusted. Limits by address count all clients of such
+         * a proxy as one, which the policy's status reports. By default, there are none.
          *
-         * @param addresses is asked every few seconds; must not block
+         * @param addresses is called every few seconds; must not block
          */
         public Builder untrustedProxies(Supplier<List<String>> addresses) {
             settings.untrustedProxies = Objects.requireNonNull(addresses, "untrustedProxies");
@@ -474,7 +485,7 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /** Starts. Waits for neither Redis nor a document. */
+        /** Starts the instance, without waiting for Redis or a policy document. */
         public Redtier build() {
             return new Redtier(settings);
         }

@@ -4,21 +4,21 @@ import java.time.Duration;
 
 /** The workers of a queue in this process. Thread-safe. */
 public interface Workers extends AutoCloseable {
-    /** How many jobs are being done in this process. */
+    /** Returns the number of jobs that are running in this process. */
     int running();
 
     /**
-     * Takes no further jobs and waits for those that are being done. What is not done then is interrupted, and so
-     * is a job that stays silent for {@code visibilityTimeout}. If the handler ends within three seconds more, the job
-     * is given back: it is redelivered immediately, and this attempt does not count for {@code maxAttempts}, at most five
-     * times for each job. Otherwise, the attempt fails after {@code visibilityTimeout}.
+     * Stops taking jobs, and waits for the running ones. A job is interrupted when the time is up, or when it has not
+     * reported for {@code visibilityTimeout}. If its handler ends within three more seconds, the job returns to the
+     * queue immediately and uses no attempt, at most five times for each job. Otherwise, the attempt fails after {@code
+     * visibilityTimeout}.
      *
-     * @param patience how long to wait
-     * @return whether all were done in time
+     * @param patience how long to wait before running jobs are interrupted
+     * @return whether all jobs finished in time
      */
     boolean stop(Duration patience);
 
-    /** As {@link #stop} with a patience of ten seconds. */
+    /** Calls {@link #stop} with ten seconds. */
     @Override
     void close();
 }

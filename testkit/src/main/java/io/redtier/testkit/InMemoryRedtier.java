@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A {@link Redtier} for tests: the library itself, on an in-memory Redis. It needs no server, its clock moves only when
- * the test advances it, and its Redis can be stopped. Thread-safe; to be closed.
+ * the test advances it, and its Redis can be stopped. Thread-safe. Close it after the test.
  *
  * <pre>{@code
  * try (InMemoryRedtier kit = InMemoryRedtier.start(document)) {
@@ -32,8 +32,8 @@ import java.util.function.UnaryOperator;
  * }
  * }</pre>
  *
- * <p>What waits, such as {@code acquire} of a lock that another has, waits in real time. So do the library's own
- * threads: a job that has become due is taken within about a second.
+ * <p>Calls that wait, such as {@code acquire} of a held lock, use real time. So do the library's threads: a job that
+ * has become due starts within about a second.
  */
 public final class InMemoryRedtier implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -64,19 +64,19 @@ public final class InMemoryRedtier implements AutoCloseable {
     }
 
     /**
-     * Starts.
+     * Starts the library and an in-memory Redis for each cluster of the document.
      *
-     * @param document the policies; where its Redis clusters are does not matter
-     * @throws io.redtier.runtime.document.InvalidDocumentException with all errors if anything is wrong with it
+     * @param document the policies; the addresses of its Redis clusters are ignored
+     * @throws io.redtier.runtime.document.InvalidDocumentException if the document is invalid, with all errors
      */
     public static InMemoryRedtier start(PolicyDocument document) {
         return start(document, settings -> settings);
     }
 
     /**
-     * Starts with other settings than the default ones.
+     * Starts the kit with custom settings of the library.
      *
-     * @param settings such as {@code builder -> builder.objectMapper(mapper)}; its document and time are the kit's
+     * @param settings such as {@code builder -> builder.objectMapper(mapper)}. The kit sets the document and the time
      */
     public static InMemoryRedtier start(PolicyDocument document, UnaryOperator<Redtier.Builder> settings) {
         return connected(new InMemoryRedtier(document, settings, null));
@@ -110,66 +110,67 @@ public final class InMemoryRedtier implements AutoCloseable {
     }
 
     /**
-     * As {@link #start(PolicyDocument)}, with TLS as a RedisCluster with {@code spec.tls.enabled} has it: connections
-     * without TLS fail, and the library verifies Redis by {@code ca.crt} of its binding. The authority is made for this
-     * process, by {@code keytool} of Java; the first start takes a second longer.
+     * Starts the kit with TLS, like a RedisCluster with {@code spec.tls.enabled}. Plaintext connections fail, and the
+     * library verifies Redis with the binding's {@code ca.crt}. Java's {@code keytool} creates the CA once per process,
+     * so the first start takes a second longer.
      */
     public static InMemoryRedtier startWithTls(PolicyDocument document) {
         return startWithTls(document, settings -> settings);
     }
 
     /**
-     * As {@link #start(PolicyDocument, UnaryOperator)}, with TLS.
+     * Starts the kit with TLS and custom settings of the library.
      *
-     * @param settings such as {@code builder -> builder.objectMapper(mapper)}; its document, binding and time are the kit's
+     * @param settings such as {@code builder -> builder.objectMapper(mapper)}. The kit sets the document, the binding
+     *     and the time
      */
     public static InMemoryRedtier startWithTls(PolicyDocument document, UnaryOperator<Redtier.Builder> settings) {
         return connected(new InMemoryRedtier(document, settings, LoopbackCertificate.shared()));
     }
 
-    /** As {@link #start(String)}, with TLS. */
+    /** Starts the kit like {@link #start(String)}, with TLS. */
     public static InMemoryRedtier startWithTls(String json) {
         return startWithTls(read(json));
     }
 
-    /** What the application under test is given. */
+    /** Returns the library, to pass to the code under test. */
     public Redtier redtier() {
         return redtier;
     }
 
     /**
-     * What the workload's binding Secret has for these Redis: {@code host}, {@code port}, {@code uri}, with TLS {@code
-     * ca.crt}; of each as {@code <namespace>.<cluster>.<entry>}. For other clients of the app.
+     * Returns the entries of the workload's binding Secret, for the app's other Redis clients. Each cluster has {@code
+     * host}, {@code port}, {@code uri}, and with TLS {@code ca.crt}, named {@code <namespace>.<cluster>.<entry>}.
      */
     public Map<String, String> binding() {
         return binding.entries();
     }
 
-    /** Of Redis and of the library alike. */
+    /** Returns the clock that Redis and the library share. */
     public ManualTime time() {
         return time;
     }
 
-    /** From now on no Redis answers, until {@link #startRedis}. What is stored stays. */
+    /** Makes every Redis unavailable until {@link #startRedis}. The data is kept. */
     public void stopRedis() {
         servers.values().forEach(MemoryRedis::stop);
     }
 
-    /** Redis answers again; returns when the library has noticed. */
+    /** Makes every Redis available again, and waits until the library has reconnected. */
     public void startRedis() {
         servers.values().forEach(MemoryRedis::start);
         await("the client has reconnected to the in-memory Redis", this::isConnected);
     }
 
-    /** Redis forgets all that is stored, as after a restart without persistence. */
+    /** Deletes all data, as a restart without persistence would. */
     public void forgetEverything() {
         servers.values().forEach(MemoryRedis::clear);
     }
 
     /**
-     * Puts other policies in force, as the operator does; returns when they are.
+     * Replaces the policies as the operator does, and waits until they are in effect.
      *
-     * @param document of the same workload and the same Redis clusters; its generation does not matter
+     * @param document policies for the same workload and the same Redis clusters; the generation is ignored
      */
     public void apply(PolicyDocument document) {
         long generation = redtier.generation() + 1;

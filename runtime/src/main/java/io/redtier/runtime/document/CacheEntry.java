@@ -9,26 +9,26 @@ import java.time.Duration;
  *
  * @param cluster            name of an entry in {@code clusters}
  * @param policy             source policy, {@code <namespace>/<name>}
- * @param keyPrefix          put before every key of this cache
+ * @param keyPrefix          the prefix of all Redis keys of this cache
  * @param strategy           {@link Strategy}
  * @param ttl                how long a value lives; above 0
  * @param ttlJitterPercent   0 to 100: a value's ttl is shortened by a random share of up to this many percent
- * @param negativeTtl        how long "there is no such thing" is remembered; null: it is not
- * @param refreshAhead       when values are refreshed before they expire; only, and then always, with strategy
+ * @param negativeTtl        how long the absence of an item is cached, or null for no negative caching
+ * @param refreshAhead       when values are refreshed before they expire; present only with the strategy
  *                           RefreshAhead
  * @param stampedeProtection what concurrent misses of one key do
  * @param storage            how values are stored
- * @param nearCache          values kept in the memory of each process; null: none are
+ * @param nearCache          the cache in the memory of each process, or null for none
  * @param readFrom           which node answers reads
  * @param onRedisFailure     what a read does while Redis is unreachable
  * @param invalidation       what a change of the origin does to the cached value
- * @param warmUp             whether values are loaded when processes start; null: they are not
+ * @param warmUp             the values to load when processes start, or null for none
  * @param writeBehind        how changes are written later; null unless that is the strategy
  * @param http               which responses of the app a sidecar caches here; null: none
- * @param suspended          whether every read goes to its loader for now; changes go on removing what is stored
- * @param tags               whether values can carry tags; null: they cannot
+ * @param suspended          whether every read goes to its loader; writes still remove the cached value
+ * @param tags               whether values can carry tags; null if they cannot
  * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
- * @param loadLimit          bounds the concurrent loads of each instance; null: they are not bounded
+ * @param loadLimit          bounds the concurrent loads of each instance; null for no bound
  */
 public record CacheEntry(
         String cluster,
@@ -54,7 +54,7 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget,
         @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit) {
 
-    /** A cache whose loads are not bounded. */
+    /** Creates a cache without a load limit. */
     public CacheEntry(
             String cluster,
             String policy,
@@ -100,7 +100,7 @@ public record CacheEntry(
                 null);
     }
 
-    /** A cache without tags. */
+    /** Creates a cache without tags. */
     public CacheEntry(
             String cluster,
             String policy,
@@ -143,7 +143,7 @@ public record CacheEntry(
                 null);
     }
 
-    /** A cache that is not suspended. */
+    /** Creates a cache that is not suspended. */
     public CacheEntry(
             String cluster,
             String policy,
@@ -183,7 +183,7 @@ public record CacheEntry(
                 false);
     }
 
-    /** A cache for no responses of an app. */
+    /** Creates a cache that stores no HTTP responses. */
     public CacheEntry(
             String cluster,
             String policy,
@@ -263,11 +263,11 @@ public record CacheEntry(
     public enum Strategy {
         /** Read the cache; on a miss load from the origin and store. */
         CacheAside,
-        /** The same, and a change is written to the origin and then to the cache. */
+        /** As CacheAside; a change is written to the origin and then to the cache. */
         WriteThrough,
         /** As CacheAside; a value that is read shortly before it expires is refreshed in the background. */
         RefreshAhead,
-        /** As CacheAside; a put is noted in Redis and written to the origin later. */
+        /** As CacheAside; a put is recorded in Redis and written to the origin later. */
         WriteBehind
     }
 
@@ -349,9 +349,9 @@ public record CacheEntry(
      * How changes are written later.
      *
      * @param flushInterval a change waits at most about this long
-     * @param batchSize     most changes that are written at once; 1 to 10000
-     * @param maxPending    more waiting changes than these are refused, an eighth of them in each of eight partitions
-     * @param maxAttempts   a change that has failed as often while others could be written is a dead letter; 1 to 100
+     * @param batchSize     the maximum number of changes in a batch; 1 to 10000
+     * @param maxPending    the maximum number of pending changes; each of eight partitions holds an eighth
+     * @param maxAttempts   failures, while other changes succeed, after which a change is a dead letter; 1 to 100
      */
     public record WriteBehind(Duration flushInterval, int batchSize, long maxPending, int maxAttempts) {}
 
@@ -379,12 +379,12 @@ public record CacheEntry(
      * What a read does while Redis is unreachable.
      *
      * @param mode     {@link Mode}
-     * @param staleFor how long after its near ttl a value is served; null but with ServeStale
+     * @param staleFor how long after its near ttl a value is served; null unless the mode is ServeStale
      */
     public record OnRedisFailure(
             Mode mode,
             @JsonInclude(JsonInclude.Include.NON_NULL) Duration staleFor) {
-        /** The choice. */
+        /** The behavior of reads while Redis is unavailable. */
         public enum Mode {
             /** The loader is called, and its value is not stored. */
             Bypass,

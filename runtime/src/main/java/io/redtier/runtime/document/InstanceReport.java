@@ -15,13 +15,13 @@ import java.util.Set;
  * The report of one instance of a workload to the operator, through Redis: its policy document, and its activity in the
  * last minute. A public contract, like the document itself: unknown fields are ignored. Immutable.
  *
- * @param instance the name that people know it by, such as its pod's
- * @param generation of the document in force; 0 without one
- * @param revision of the document in force; empty without one
- * @param error why the last document offered was refused; null if none was
+ * @param instance the name of the instance, such as its pod's name
+ * @param generation of the document in effect; 0 without one
+ * @param revision of the document in effect; empty without one
+ * @param error why the last document offered was rejected; null if none was
  * @param caches by name, those that were used since the instance started
  * @param limits by name, those that were used since the instance started
- * @param unfinished key prefixes under which it has something in this Redis that can end only there: jobs, locks that
+ * @param unfinished key prefixes with work that the instance can finish only in this Redis: jobs, locks that
  *                   are held, changes that are still to be written
  * @param untrustedProxies addresses that pass on requests of several clients and are not trusted, so that these count
  *                         as one; a few of them
@@ -146,7 +146,7 @@ public record InstanceReport(
         this(instance, generation, revision, error, caches, limits, unfinished, untrustedProxies, Map.of());
     }
 
-    /** Of an instance with nothing unfinished, that knows of no such proxies. */
+    /** Creates the report of an instance without unfinished work or untrusted proxies. */
     public InstanceReport(
             String instance,
             long generation,
@@ -160,7 +160,7 @@ public record InstanceReport(
     /**
      * Calls of one cache in the last minute.
      *
-     * @param hits answered by Redis or the near cache, that there is no such thing included
+     * @param hits answered by Redis or the near cache, including cached absences
      * @param misses all others
      * @param loads calls of the loader, for misses and for values that are refreshed before they expire
      * @param stampedesAverted reads that got the value that another was loading
@@ -196,12 +196,12 @@ public record InstanceReport(
             this(hits, misses, loads, stampedesAverted, withheld, Map.of());
         }
 
-        /** Nothing was withheld. */
+        /** Creates counts without withheld responses. */
         public CacheCounts(long hits, long misses, long loads, long stampedesAverted) {
             this(hits, misses, loads, stampedesAverted, 0);
         }
 
-        /** Both together. */
+        /** Returns the sum of both counts. */
         public CacheCounts plus(CacheCounts other) {
             Map<String, Long> keys = new HashMap<>(hotKeys);
             other.hotKeys.forEach((key, reads) -> keys.merge(key, reads, Long::sum));
@@ -222,19 +222,19 @@ public record InstanceReport(
      * Decisions of one limit in the last minute.
      *
      * @param shadowRejected those that mode {@code Shadow} let pass
-     * @param topKeys how often the subjects that were rejected most were at least, in either mode; a few of them
+     * @param topKeys the minimum number of rejections of a few of the most rejected subjects, in either mode
      */
     public record LimitCounts(long allowed, long rejected, long shadowRejected, Map<String, Long> topKeys) {
         public LimitCounts {
             topKeys = topKeys == null ? Map.of() : Map.copyOf(topKeys);
         }
 
-        /** Without any subject. */
+        /** Creates counts without top keys. */
         public LimitCounts(long allowed, long rejected, long shadowRejected) {
             this(allowed, rejected, shadowRejected, Map.of());
         }
 
-        /** Both together. */
+        /** Returns the sum of both counts. */
         public LimitCounts plus(LimitCounts other) {
             Map<String, Long> keys = new HashMap<>(topKeys);
             other.topKeys.forEach((key, count) -> keys.merge(key, count, Long::sum));
@@ -243,7 +243,7 @@ public record InstanceReport(
         }
     }
 
-    /** As JSON on one line. */
+    /** Returns the report as one line of JSON. */
     public String write() {
         try {
             return JSON.writeValueAsString(this);
@@ -252,7 +252,7 @@ public record InstanceReport(
         }
     }
 
-    /** A report as it was written; empty if it is none. */
+    /** Parses a report. Returns empty if the text is not a report. */
     public static Optional<InstanceReport> read(String json) {
         try {
             InstanceReport report = JSON.readValue(json, InstanceReport.class);

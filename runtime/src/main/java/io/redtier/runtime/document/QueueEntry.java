@@ -8,12 +8,12 @@ import java.time.Duration;
  *
  * @param cluster           name of an entry in {@code clusters}
  * @param policy            source policy, {@code <namespace>/<name>}
- * @param keyPrefix         put before every key of this queue
- * @param workers           how many jobs each process does at once; 1 to 1000
- * @param maxAttempts       a job that has failed as often is a dead letter; 1 to 100
+ * @param keyPrefix         the prefix of all Redis keys of this queue
+ * @param workers           the number of jobs that each process runs concurrently; 1 to 1000
+ * @param maxAttempts       the number of failed attempts after which a job becomes a dead letter; 1 to 100
  * @param backoff           how long a failed job waits for its next attempt
- * @param visibilityTimeout a job is handed out again when its worker was silent for this long; 1 s or more
- * @param keepCompleted     how long a job that is done is remembered; 0: not at all
+ * @param visibilityTimeout how long a worker may report nothing before the attempt fails; 1 s or more
+ * @param keepCompleted     how long a completed job and its ID are kept; may be zero
  * @param maxDeadLetters    how many dead letters are kept; the oldest are deleted first
  * @param paused            whether workers start no jobs
  */
@@ -76,7 +76,7 @@ public record QueueEntry(
      *
      * @param initial for the first failure; above 0
      * @param factor  1 to 10
-     * @param max     at most this long
+     * @param max     the longest delay
      */
     public record Backoff(Duration initial, int factor, Duration max) {}
 }

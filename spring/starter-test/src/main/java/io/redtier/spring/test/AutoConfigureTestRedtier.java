@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives the application of a test the library on a Redis in memory, in the place of its own. The test injects {@link
- * io.redtier.testkit.InMemoryRedtier} to move the clock or stop Redis. What is stored is gone before each test method.
+ * Replaces the application's library with one that uses an in-memory Redis. The test injects {@link
+ * io.redtier.testkit.InMemoryRedtier} to advance the clock or stop Redis. All data is deleted before each test method.
  *
  * <pre>{@code
  * @SpringBootTest

@@ -16,8 +16,8 @@ import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * Tests caches, locks and limits of some beans: starts nothing of the application but these, which the test imports, and the
- * library as {@link AutoConfigureTestRedtier} has it.
+ * A test slice for the caches, locks and limits of some beans. It starts only the beans that the test imports, and the
+ * library as {@link AutoConfigureTestRedtier} configures it.
  *
  * <pre>{@code
  * @RedtierTest
