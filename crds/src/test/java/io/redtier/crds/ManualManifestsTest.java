@@ -57,6 +57,26 @@ class ManualManifestsTest {
         validate(manifest);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/metadata/annotations/redtier.io~1protected, true",
+        "/spec/mode, Sentinel",
+        "/spec/replicas, 2",
+        "/spec/memory/policy, noeviction",
+        "/spec/memory/maxMemoryPercentOfLimit, 40",
+        "/spec/persistence/mode, AppendOnly",
+        "/spec/scheduling/node/spread, Required",
+        "/spec/tls/enabled, true",
+        "/spec/backup/destination/s3/secretRef/name, backup-login"
+    })
+    void productionManifestProtectsItsData(String field, String value) throws Exception {
+        List<Named<String>> found = manifests("production", Files.readString(ROOT.resolve("docs/production.md")));
+
+        assertThat(found).hasSize(1);
+        assertThat(Resources.YAML.readTree(found.get(0).getPayload()).at(field).asText())
+                .isEqualTo(value);
+    }
+
     @Test
     void findsManifestsInListsAndHereDocumentsButNotFragments() {
         String page = """
