@@ -93,7 +93,18 @@ YAML
 push() {
   git -C "$GIT_REPOSITORY" add --all
   git -C "$GIT_REPOSITORY" -c user.name=test -c user.email=test@example.com commit --quiet --message change
-  argo annotate applications --all --overwrite argocd.argoproj.io/refresh=normal >/dev/null
+  until_true 120 has_refreshed || untrue "Argo CD does not read the commit"
+}
+
+# A refresh that is in progress removes the annotation, so it may have to be set again.
+has_refreshed() {
+  local stale
+  stale=$(argo get applications --output json | jq -r --arg head "$(git -C "$GIT_REPOSITORY" rev-parse HEAD)" \
+    '.items[] | select(.status.sync.revision != $head) | .metadata.name')
+  [ -n "$stale" ] || return 0
+  xargs -I NAME kubectl --namespace argocd annotate --overwrite application/NAME argocd.argoproj.io/refresh=normal <<<"$stale"
+  sleep 2
+  return 1
 }
 
 application() { argo get "application/$1" --output "jsonpath=$2"; }
