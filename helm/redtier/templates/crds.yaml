@@ -8,8 +8,6 @@
 {{- $crd := fromYaml (toString $content) }}
 {{- $annotations := default dict $crd.metadata.annotations }}
 {{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
-{{- /* Argo CD follows Helm's policy when it deletes an Application, but not when it prunes. */}}
-{{- $_ := set $annotations "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" }}
 {{- $_ := set $crd.metadata "annotations" $annotations }}
 ---
 # {{ $path }}
