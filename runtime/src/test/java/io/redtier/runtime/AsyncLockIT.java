@@ -33,11 +33,15 @@ class AsyncLockIT {
     static final OneRedis REDIS = new OneRedis();
 
     private static PolicyDocument document(Duration maxWait) {
+        return document(Duration.ofSeconds(30), maxWait);
+    }
+
+    private static PolicyDocument document(Duration lease, Duration maxWait) {
         return PolicyDocument.of(
                         WORKLOAD,
                         Map.of(CLUSTER, standalone(REDIS.server().address())),
                         Map.of(),
-                        Map.of("payment", lock(Duration.ofSeconds(30), maxWait, true)),
+                        Map.of("payment", lock(lease, maxWait, true)),
                         Map.of())
                 .withGeneration(1);
     }
@@ -151,7 +155,8 @@ class AsyncLockIT {
     void thousandsLearnInBoundedTimeThatRedisIsSilent() {
         try (Redtier redtier = Redtier.builder()
                 .commandTimeout(Duration.ofSeconds(1))
-                .document(document(Duration.ofSeconds(40)))
+                // A silent Redis renews no lease, so the lease must outlast the test.
+                .document(document(Duration.ofMinutes(2), Duration.ofSeconds(40)))
                 .build()) {
             Instances.awaitConnected(redtier);
             LockHandle held = acquire(redtier, "7").join();

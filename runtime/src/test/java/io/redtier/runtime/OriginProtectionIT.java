@@ -179,7 +179,8 @@ class OriginProtectionIT {
                 "\"stampedeProtection\": {\"lease\": \"2s\"}, \"loadLimit\": {\"maxConcurrent\": 3, \"queueTimeout\": \"100s\"}");
         var readers = crowd(i -> read(path, "k" + i, this::query));
         awaitRunning(3);
-        await().until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 3);
+        await().ignoreExceptions()
+                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 3);
         // As if the leases of the waiting callers had expired.
         try (var jedis = server.connect()) {
             jedis.flushAll();
@@ -287,7 +288,8 @@ class OriginProtectionIT {
     void aWarmUpWaitsForCallersAndASuspendedCacheIsBounded() {
         start("\"suspended\": true, \"warmUp\": {}, \"loadLimit\": {\"maxConcurrent\": 1, \"queueTimeout\": \"100s\"}");
         var readers = crowd(i -> cache().get("42", this::query));
-        await().until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 1);
+        await().ignoreExceptions()
+                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 1);
         var warmUp = cache().warmUp(limit -> List.of("top"), ids -> {
             assertThat(loads).hasValue(CALLERS);
             return Map.of();
