@@ -51,7 +51,7 @@ final class LimitCounter {
         return allowed;
     }
 
-    /** Forgets what no longer counts, and returns the cost that may be spent. */
+    /** Removes the expired costs, and returns the cost that may be spent. */
     private double free(long now) {
         double ticks = (double) window;
         return switch (algorithm) {
