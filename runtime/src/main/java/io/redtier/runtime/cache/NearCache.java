@@ -27,8 +27,13 @@ final class NearCache<T> {
     /** Bytes that an entry takes in addition to its key and its value. */
     private static final int OVERHEAD = 320;
 
+    private static final long CLOCK_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Cache<String, Entry<T>> entries;
     private final Ticker ticker;
+    /** Caffeine's clock, so that a hit reads the real one only once. It may lag, because Caffeine's expiry only frees memory. */
+    private final AtomicLong recentTime;
+
     private final long ttlNanos;
     private final long keptNanos;
     private final Consumer<String> others;
@@ -54,6 +59,7 @@ final class NearCache<T> {
         this.others = others;
         this.budget = budget;
         this.ticker = ticker;
+        this.recentTime = new AtomicLong(ticker.read());
         this.ttlNanos = ttl.toNanos();
         this.keptNanos = ttl.plus(staleFor).toNanos();
         this.entries = Caffeine.newBuilder()
@@ -61,7 +67,7 @@ final class NearCache<T> {
                 .weigher((String key, Entry<T> entry) -> weight(entry.hit().value()))
                 // One expiry for all: with variable expiry Caffeine records every read.
                 .expireAfterWrite(ttl.plus(staleFor))
-                .ticker(ticker)
+                .ticker(recentTime::get)
                 // Maintenance is short; waking a thread for it would cost each reader more.
                 .executor(Runnable::run)
                 .removalListener((String key, Entry<T> entry, RemovalCause cause) -> count(-size(key, entry)))
@@ -118,21 +124,30 @@ final class NearCache<T> {
 
     /** A value that may be served, or null. */
     Entry<T> fresh(String key, long generation) {
+        long now = now();
         Entry<T> entry = entries.getIfPresent(key);
         if (entry == null || !enabled || entry.gaps() != gaps || entry.generation() < generation) {
             return null;
         }
-        return isOver(entry.freshUntil()) ? null : entry;
+        return now - entry.freshUntil() >= 0 ? null : entry;
     }
 
     /** A value that may be served while Redis is unavailable, or null. */
     Entry<T> stale(String key, long generation) {
         Entry<T> entry = entries.getIfPresent(key);
-        return entry == null || entry.generation() < generation || isOver(entry.until()) ? null : entry;
+        return entry == null || entry.generation() < generation || now() - entry.until() >= 0 ? null : entry;
     }
 
-    private boolean isOver(long time) {
-        return ticker.read() - time >= 0;
+    private long now() {
+        long now = ticker.read();
+        if (now - recentTime.get() > CLOCK_STEP_NANOS) {
+            advanceTo(now);
+        }
+        return now;
+    }
+
+    private void advanceTo(long now) {
+        recentTime.accumulateAndGet(now, (recent, next) -> next - recent > 0 ? next : recent);
     }
 
     /** To be taken before the read of Redis. */
@@ -150,6 +165,8 @@ final class NearCache<T> {
             return;
         }
         long now = ticker.read();
+        // Otherwise Caffeine would remove the entry too early.
+        advanceTo(now);
         // Within compute, as in invalidate, so that an invalidation comes before the check or after the entry.
         entries.asMap()
                 .compute(

@@ -34,6 +34,34 @@ class NearCacheTest {
     }
 
     @Test
+    void aHitReadsTheClockOnce() {
+        AtomicLong reads = new AtomicLong();
+        NearCache<String> counting =
+                new NearCache<>(100, HOUR, Duration.ZERO, reads::incrementAndGet, key -> {}, new NearCacheBudget());
+        counting.enable();
+        counting.put("42", counting.mark("42"), LAMP, HOUR);
+        long before = reads.get();
+
+        assertThat(counting.fresh("42", 7)).isNotNull();
+        assertThat(reads).hasValue(before + 1);
+    }
+
+    @Test
+    void aValueExpiresOnTimeAndAReadFreesItsMemory() {
+        near.enable();
+        pass(Duration.ofMillis(50));
+        near.put("42", near.mark("42"), LAMP, HOUR);
+
+        pass(Duration.ofSeconds(30).minusNanos(1));
+        assertThat(near.fresh("42", 7)).isNotNull();
+        pass(Duration.ofNanos(1));
+        assertThat(near.fresh("42", 7)).isNull();
+        pass(Duration.ofSeconds(1));
+        assertThat(near.fresh("42", 7)).isNull();
+        assertThat(near.bytes()).isZero();
+    }
+
+    @Test
     void keepsWhatIsStaleForWhenRedisIsUnavailable() {
         NearCache<String> keeping = near(Duration.ofMinutes(10));
         keeping.enable();
