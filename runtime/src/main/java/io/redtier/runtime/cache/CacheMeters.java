@@ -16,10 +16,12 @@ import java.util.function.ToDoubleFunction;
 
 /** Counts hits, misses, loads and refreshes of one cache. Thread-safe. */
 final class CacheMeters {
+    static final String CALLS = "redtier.cache.calls";
     private static final String SAVED = "redtier.cache.saved";
     private static final Set<Event> HITS = EnumSet.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE);
 
     private final Map<Event, Counter> counters = new EnumMap<>(Event.class);
+    private final NearHits.Count nearHits;
     private final MeterRegistry registry;
     private final Timer loads;
     private final String cache;
@@ -28,22 +30,20 @@ final class CacheMeters {
     private volatile int lastLoadMillis;
 
     /** @param countsHits false where only the caller can tell whether a found entry is usable */
-    CacheMeters(String cache, MeterRegistry registry, NotCachedReasons reasons, boolean countsHits) {
+    CacheMeters(
+            String cache, MeterRegistry registry, NearHits allNearHits, NotCachedReasons reasons, boolean countsHits) {
         this.cache = cache;
         this.registry = registry;
         this.reasons = reasons;
         this.countsHits = countsHits;
         loads = registry.timer("redtier.cache.loads", "cache", cache);
-        for (Event event : Event.values()) {
+        for (Event event : EnumSet.complementOf(EnumSet.of(Event.NEAR_HIT))) {
             counters.put(
                     event,
                     registry.counter(
-                            "redtier.cache.calls",
-                            "cache",
-                            cache,
-                            "result",
-                            event.name().toLowerCase(Locale.ROOT)));
+                            CALLS, "cache", cache, "result", event.name().toLowerCase(Locale.ROOT)));
         }
+        nearHits = allNearHits.of(cache);
         // Only the first of several handles of one cache registers it: Micrometer warns of a second gauge.
         if (registry.find(SAVED).tag("cache", cache).timeGauge() == null) {
             TimeGauge.builder(SAVED, this, TimeUnit.SECONDS, CacheMeters::savedSeconds)
@@ -70,8 +70,11 @@ final class CacheMeters {
     }
 
     private double savedSeconds() {
-        double hits =
-                HITS.stream().mapToDouble(event -> counters.get(event).count()).sum();
+        double hits = HITS.stream()
+                .mapToDouble(event -> event == Event.NEAR_HIT
+                        ? nearHits.hits().sum()
+                        : counters.get(event).count())
+                .sum();
         return hits * loads.mean(TimeUnit.SECONDS);
     }
 
@@ -119,7 +122,7 @@ final class CacheMeters {
 
     void count(Event event) {
         if (countsHits || !HITS.contains(event)) {
-            counters.get(event).increment();
+            count(event, 1);
         }
     }
 
@@ -143,6 +146,10 @@ final class CacheMeters {
     }
 
     void count(Event event, int times) {
-        counters.get(event).increment(times);
+        if (event == Event.NEAR_HIT) {
+            nearHits.add(times);
+        } else {
+            counters.get(event).increment(times);
+        }
     }
 }

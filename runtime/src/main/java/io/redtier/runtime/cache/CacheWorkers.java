@@ -36,6 +36,7 @@ public final class CacheWorkers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWorkers.class);
 
     private final PolicyStore policies;
+    private final NearHits nearHits;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final TagLogs tagLogs;
@@ -50,8 +51,9 @@ public final class CacheWorkers implements AutoCloseable {
      * @param policies gives the clusters' connections
      * @param time     clock of the lease renewals
      */
-    public CacheWorkers(PolicyStore policies, Time time) {
+    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits) {
         this.policies = policies;
+        this.nearHits = nearHits;
         this.notCached = new NotCachedReasons(time.clock());
         policies.reports().notCached(notCached::recent);
         this.renewals = time.scheduler("redtier-cache-hold", 1);
@@ -69,6 +71,10 @@ public final class CacheWorkers implements AutoCloseable {
     }
 
     private record Place(String cluster, String keyPrefix) {}
+
+    NearHits nearHits() {
+        return nearHits;
+    }
 
     /** The generation of a cache, shared by all that use it: whoever invalidates it does so for the whole process at once. */
     Generations generations(RedisConnection redis, String keyPrefix, String cache) {

@@ -44,8 +44,8 @@ public final class LabeledCache {
             CacheWorkers workers,
             AsyncOperations operations,
             Time time) {
-        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
-        CacheMeters withoutHits = new CacheMeters(name, registry, workers.notCached(), false);
+        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
+        CacheMeters withoutHits = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), false);
         this.snapshots = new CacheSnapshots<>(name, new LabeledCodec(), policies, withoutHits, workers, time);
         this.operations = operations;
         this.loads = new AsyncLoads(operations);

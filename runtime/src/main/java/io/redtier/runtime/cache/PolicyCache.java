@@ -56,7 +56,7 @@ public final class PolicyCache<T> implements Cache<T> {
             CacheWorkers workers,
             Time time) {
         this.name = name;
-        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
+        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
         this.codec = new ValueCodec<>(json, type);
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
         this.workers = workers;

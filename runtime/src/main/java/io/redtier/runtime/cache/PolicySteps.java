@@ -52,7 +52,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             Time time) {
         this.name = name;
         this.tap = policies.taps().cache(name);
-        this.meters = new CacheMeters(name, registry, workers.notCached(), true);
+        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
         this.snapshots = new CacheSnapshots<>(name, new ValueCodec<>(json, type), policies, meters, workers, time);
     }
 

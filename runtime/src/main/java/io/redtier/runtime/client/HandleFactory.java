@@ -19,6 +19,7 @@ import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheWorkers;
 import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.cache.NearHits;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.identity.Identities;
@@ -109,7 +110,7 @@ public final class HandleFactory implements AutoCloseable {
         this.time = time;
         this.backgroundTasks = new BackgroundTasks(time);
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
-        this.cacheWorkers = new CacheWorkers(policies, time);
+        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own));
         this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
         InMemoryDecisions inMemory =
                 new InMemoryDecisions(limitsInMemory, policies, backgroundTasks.operations, meters, time);

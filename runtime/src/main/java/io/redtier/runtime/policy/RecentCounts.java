@@ -56,13 +56,8 @@ public final class RecentCounts {
     /** Returns the hits of a cache since the instance started. */
     long totalHits(String cache) {
         return Math.round(
-                registry
-                        .find("redtier.cache.calls")
-                        .tag("cache", cache)
-                        .tag("result", HITS::contains)
-                        .counters()
-                        .stream()
-                        .mapToDouble(counter -> counter.count())
+                registry.find("redtier.cache.calls").tag("cache", cache).tag("result", HITS::contains).meters().stream()
+                        .mapToDouble(meter -> meter.measure().iterator().next().getValue())
                         .sum());
     }
 

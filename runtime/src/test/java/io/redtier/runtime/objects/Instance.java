@@ -31,7 +31,13 @@ record Instance(Redtier redtier, MeterRegistry meters) implements AutoCloseable 
     }
 
     double calls(String result) {
-        return meters.get("redtier.cache.calls").tag("result", result).counter().count();
+        return meters.get("redtier.cache.calls")
+                .tag("result", result)
+                .meter()
+                .measure()
+                .iterator()
+                .next()
+                .getValue();
     }
 
     @Override

@@ -116,7 +116,7 @@ public final class CacheContests {
                     })
                     .run(effort);
             report.raw(contest);
-            report.add("near-hit", contest, "Redtier", "Caffeine", 0.5);
+            report.add("near-hit", contest, "Redtier", "Caffeine", 0.6);
             report.addAllocation("near-hit-allocation", contest, "Redtier", "Caffeine");
         }
     }

@@ -1,0 +1,95 @@
+package io.redtier.runtime.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.cache.CacheMeters.Event;
+import java.time.Clock;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NearHitsTest {
+    private final SimpleMeterRegistry application = new SimpleMeterRegistry();
+
+    /** The registries of one instance. */
+    private static final class Instance {
+        private final SimpleMeterRegistry reported = new SimpleMeterRegistry();
+        private final MeterRegistry both;
+        private final NearHits nearHits;
+
+        Instance(MeterRegistry application) {
+            both = new CompositeMeterRegistry().add(application).add(reported);
+            nearHits = new NearHits(application, reported);
+        }
+
+        CacheMeters handle(String cache) {
+            return new CacheMeters(cache, both, nearHits, new NotCachedReasons(Clock.systemUTC()), true);
+        }
+    }
+
+    private static double nearHits(MeterRegistry registry) {
+        return registry.get("redtier.cache.calls")
+                .tags("cache", "products", "result", "near_hit")
+                .functionCounter()
+                .count();
+    }
+
+    @Test
+    void aSharedRegistryReadsTheSumOfAllHandlesAndInstances() {
+        Instance first = new Instance(application);
+        Instance second = new Instance(application);
+
+        first.handle("products").count(Event.NEAR_HIT);
+        first.handle("products").count(Event.NEAR_HIT, 2);
+        first.handle("feeds").count(Event.NEAR_HIT);
+        second.handle("products").count(Event.NEAR_HIT, 10);
+
+        assertThat(nearHits(application)).isEqualTo(13);
+        assertThat(nearHits(first.reported)).isEqualTo(3);
+        assertThat(nearHits(second.reported)).isEqualTo(10);
+    }
+
+    @Test
+    void aRegistryThatJoinsACompositeLaterReadsTheCount() {
+        CompositeMeterRegistry global = new CompositeMeterRegistry();
+        CacheMeters products = new Instance(global).handle("products");
+        global.add(application);
+
+        products.count(Event.NEAR_HIT);
+
+        assertThat(nearHits(application)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cache", "result"})
+    void aRegistryThatDropsATagStillCountsEveryNearHit(String tag) {
+        application.config().meterFilter(MeterFilter.ignoreTags(tag));
+        Instance instance = new Instance(application);
+
+        instance.handle("products").count(Event.NEAR_HIT);
+        instance.handle("feeds").count(Event.NEAR_HIT, 2);
+
+        assertThat(application.get("redtier.cache.calls").meters().stream()
+                        .mapToDouble(meter -> meter.measure().iterator().next().getValue())
+                        .sum())
+                .isEqualTo(3);
+        assertThat(nearHits(instance.reported)).isEqualTo(1);
+    }
+
+    @Test
+    void nearHitsCountAsSavedTime() {
+        CacheMeters products = new Instance(application).handle("products");
+
+        products.loaded(TimeUnit.SECONDS.toNanos(2));
+        products.count(Event.HIT);
+        products.count(Event.NEAR_HIT, 4);
+
+        assertThat(application.get("redtier.cache.saved").timeGauge().value(TimeUnit.SECONDS))
+                .isEqualTo(10);
+    }
+}
