@@ -54,13 +54,28 @@ final class SortedSetCommands {
         return all;
     }
 
+    /** {@code key [XX CH] score member ...}. */
     private Object add(List<String> args) {
+        if (args.get(1).equalsIgnoreCase("XX")) {
+            return update(scores(args.get(0)), args.subList(3, args.size()));
+        }
         Map<String, Double> scores = scoresToChange(args.get(0));
         long added = 0;
         for (int i = 1; i < args.size(); i += 2) {
             added += scores.put(args.get(i + 1), Double.valueOf(args.get(i))) == null ? 1 : 0;
         }
         return added;
+    }
+
+    private static long update(Map<String, Double> scores, List<String> pairs) {
+        long changed = 0;
+        for (int i = 0; i < pairs.size(); i += 2) {
+            Double score = Double.valueOf(pairs.get(i));
+            if (scores.containsKey(pairs.get(i + 1)) && !score.equals(scores.put(pairs.get(i + 1), score))) {
+                changed++;
+            }
+        }
+        return changed;
     }
 
     private Object increment(List<String> args) {

@@ -180,22 +180,26 @@ final class StreamCommands {
         return reply;
     }
 
-    /** {@code key group consumer min-idle id [JUSTID]}. */
+    /** {@code key group consumer min-idle id ... [JUSTID]}. */
     private Object claim(List<String> args) {
         Group group = group(args.get(0), args.get(1));
-        StreamId id = StreamId.of(args.get(4), 0);
-        Pending pending = group.pending.get(id);
-        if (pending == null || keys.millis() - pending.since() < Long.parseLong(args.get(3))) {
-            return List.of();
+        boolean justId = args.get(args.size() - 1).equalsIgnoreCase("JUSTID");
+        List<Object> claimed = new ArrayList<>();
+        for (String name : args.subList(4, args.size() - (justId ? 1 : 0))) {
+            StreamId id = StreamId.of(name, 0);
+            Pending pending = group.pending.get(id);
+            if (pending == null || keys.millis() - pending.since() < Long.parseLong(args.get(3))) {
+                continue;
+            }
+            List<String> fields = entries(args.get(0)).get(id);
+            if (fields == null) {
+                group.pending.remove(id);
+            } else {
+                group.pending.put(id, new Pending(args.get(2), keys.millis(), pending.times() + (justId ? 0 : 1)));
+                claimed.add(justId ? id.toString() : entry(id, fields));
+            }
         }
-        List<String> fields = entries(args.get(0)).get(id);
-        if (fields == null) {
-            group.pending.remove(id);
-            return List.of();
-        }
-        boolean justId = args.size() > 5;
-        group.pending.put(id, new Pending(args.get(2), keys.millis(), pending.times() + (justId ? 0 : 1)));
-        return List.of(justId ? id.toString() : entry(id, fields));
+        return claimed;
     }
 
     /** The id of a stream entry: a time in ms, and a sequence number. */
