@@ -12,7 +12,23 @@ if not now then
 end
 local some_forgotten = redis.call('EXISTS', KEYS[4]) == 1
 local trace, tracestate = ARGV[(#KEYS - 4) * 2 + 3], ARGV[(#KEYS - 4) * 2 + 4]
-local added = {}
+
+-- A worker becomes idle only when it finds no unclaimed job, so the first such job has woken the idle workers of every version.
+local function has_unclaimed()
+  local length = redis.call('XLEN', KEYS[1])
+  for _, group in ipairs(length > 0 and redis.call('XINFO', 'GROUPS', KEYS[1]) or {}) do
+    local fields = {}
+    for i = 1, #group, 2 do
+      fields[group[i]] = group[i + 1]
+    end
+    if fields.name == 'workers' then
+      return fields.pending < length
+    end
+  end
+  return false
+end
+
+local added, awake, wake = {}, has_unclaimed(), false
 for i = 5, #KEYS do
   local first = (i - 5) * 2 + 3
   local id = string.sub(KEYS[i], #ARGV[1] + #':job:' + 1)
@@ -39,7 +55,10 @@ for i = 5, #KEYS do
       redis.call('XADD', KEYS[1], '*', 'id', id)
     end
     added[#added + 1] = 1
+    wake = wake or delay > 0 or not awake
   end
 end
-redis.call('PUBLISH', ARGV[1], 'work')
+if wake then
+  redis.call('PUBLISH', ARGV[1], 'work')
+end
 return added

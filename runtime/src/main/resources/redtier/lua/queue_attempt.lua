@@ -1,41 +1,71 @@
--- Stands before each script that begins attempts. Begins the next one of a job that the claim `token` has reserved.
--- `silence` is the visibility timeout in ms, `fresh` whether the job was reserved just now.
--- Returns {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if that attempt has timed out and the caller
--- must record its failure, how often a terminating worker has returned it, the job's traceparent and tracestate if it has them}
--- | 0 it is not the caller's (any more)
--- Safe to repeat: an attempt that this claim has begun is the same one again.
-local function queue_attempt(ready, leases, key, entry, token, now, silence, fresh)
-  local lease = entry .. ' ' .. token
-  local payload, attempts, state, claim, spared, terminated, trace, tracestate =
-    unpack(redis.call('HMGET', key, 'payload', 'attempts', 'state', 'claim', 'spared', 'terminated', 'trace', 'tracestate'))
-  local begun = false
-  if not fresh then
-    local reserved = redis.call('ZSCORE', leases, lease)
-    begun = reserved and attempts and state == 'Running' and claim == token .. ' ' .. attempts
-    if not begun and (not reserved or tonumber(reserved) < now)
-      or not redis.call('XPENDING', ready, 'workers', entry, entry, 1, 'claims')[1] then
-      return 0
+-- Precedes queue_batch. Each job is {key, entry, token of the claim that has reserved it}.
+
+-- Extends the leases of the first `count` jobs until `ends`. Returns the set of the indexes of those that are still the
+-- caller's. A job can be named twice, if the caller has taken over its own reservation.
+local function queue_hold(ready, leases, jobs, count, ends)
+  local scored, entries, indexes, held = {}, {}, {}, {}
+  for i = 1, count do
+    scored[2 * i - 1] = ends
+    scored[2 * i] = jobs[i][2] .. ' ' .. jobs[i][3]
+  end
+  -- A worker that takes a job over removes the job's lease, unless that worker is of the first format.
+  local all_leased = redis.call('ZADD', leases, 'XX', 'CH', unpack(scored)) == count
+  local mixed = queue_group(ready, 'XPENDING', ready, 'workers', '-', '+', '1', 'workers')[1]
+  for i = 1, count do
+    if (all_leased or redis.call('ZSCORE', leases, scored[2 * i])) and (not mixed or queue_is_claimed(ready, jobs[i][2])) then
+      entries[#entries + 1] = jobs[i][2]
+      indexes[jobs[i][2]] = i
     end
   end
-  if not payload then
-    -- It has ended, or was discarded.
-    redis.call('XACK', ready, 'workers', entry)
-    redis.call('XDEL', ready, entry)
-    redis.call('ZREM', leases, lease)
-    return 0
+  if entries[1] then
+    -- Omits canceled jobs, and resets the idle times, by which workers of the first format detect a timeout.
+    entries[#entries + 1] = 'JUSTID'
+    for _, entry in ipairs(redis.call('XCLAIM', ready, 'workers', 'claims', '0', unpack(entries))) do
+      held[indexes[entry]] = true
+    end
   end
-  attempts, spared = tonumber(attempts), tonumber(spared or 0)
-  if not begun and state == 'Running' then
-    return {attempts, spared, '', 0, 0}
+  return held
+end
+
+-- Begins the next attempt of the first jobs, until their payloads have `bytes`. `ends` is when these attempts time out.
+-- Returns for each of those jobs {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if that attempt has
+-- timed out and the caller must record its failure, how often a terminating worker has returned it, the job's traceparent and
+-- tracestate if it has them} | 0 it is not the caller's (any more); and then how many are the caller's.
+-- Safe to repeat: an attempt that this claim has begun is the same one again.
+local function queue_attempt(ready, leases, jobs, bytes, ends)
+  local stored, reply, owned = {}, {}, 0
+  while bytes > 0 and #stored < #jobs do
+    local fields = redis.call('HMGET', jobs[#stored + 1][1],
+      'payload', 'attempts', 'state', 'claim', 'spared', 'terminated', 'trace', 'tracestate')
+    stored[#stored + 1] = fields
+    bytes = bytes - #(fields[1] or '')
   end
-  if not begun then
-    attempts = attempts + 1
-    redis.call('HSET', key, 'attempts', attempts, 'state', 'Running', 'claim', token .. ' ' .. attempts)
+  local held = queue_hold(ready, leases, jobs, #stored, ends)
+  for i, fields in ipairs(stored) do
+    local key, entry, token = unpack(jobs[i])
+    local payload, attempts, state, claim, spared, terminated, trace, tracestate = unpack(fields)
+    if held[i] and payload then
+      local begun = state == 'Running' and claim == token .. ' ' .. attempts
+      attempts, spared, owned = tonumber(attempts), tonumber(spared or 0), owned + 1
+      if state == 'Running' and not begun then
+        reply[i] = {attempts, spared, '', 0, 0}
+      else
+        if not begun then
+          attempts = attempts + 1
+          local number = tostring(attempts)
+          redis.call('HSET', key, 'attempts', number, 'state', 'Running', 'claim', token .. ' ' .. number)
+        end
+        reply[i] = {attempts, spared, payload, 1, tonumber(terminated or 0), trace or nil, trace and tracestate or nil}
+      end
+    else
+      if held[i] then
+        -- It has ended, or was discarded.
+        redis.call('XACK', ready, 'workers', entry)
+        redis.call('XDEL', ready, entry)
+      end
+      redis.call('ZREM', leases, entry .. ' ' .. token)
+      reply[i] = 0
+    end
   end
-  redis.call('ZADD', leases, string.format('%.0f', now + tonumber(silence)), lease)
-  if not fresh then
-    -- For workers of the first format, who look for silence here.
-    redis.call('XCLAIM', ready, 'workers', 'claims', 0, entry, 'JUSTID')
-  end
-  return {attempts, spared, payload, 1, tonumber(terminated or 0), trace or nil, trace and tracestate or nil}
+  return reply, owned
 end

@@ -1,5 +1,5 @@
 -- Deletes a job that waits or is delayed. A job does not know its entry in the stream, so each call searches a part of the stream.
--- KEYS 1 stream of ready jobs, 2 delayed jobs, 3 meta, 4 the job
+-- KEYS 1 stream of ready jobs, 2 delayed jobs, 3 meta, 4 the job, 5 leases
 -- ARGV 1 id, 2 where to continue: empty at first, and then the reply of the previous call
 -- Reply 1 deleted | 0 it is unknown, or in another state | where to continue, as '<pass> <start of the range>'
 redis.call('HDEL', KEYS[3], '')
@@ -26,7 +26,14 @@ if redis.call('ZREM', KEYS[2], ARGV[1]) == 0 then
   end
   if found then
     -- A worker that has reserved the job then cannot begin it.
-    redis.call('XACK', KEYS[1], 'workers', found)
+    if redis.call('XACK', KEYS[1], 'workers', found) == 1 then
+      -- An expired lease would count as a waiting job.
+      for _, lease in ipairs(redis.call('ZRANGEBYSCORE', KEYS[5], '-inf', string.format('%.0f', now), 'LIMIT', 0, 10000)) do
+        if string.match(lease, '^(.*) ') == found then
+          redis.call('ZREM', KEYS[5], lease)
+        end
+      end
+    end
     redis.call('XDEL', KEYS[1], found)
   elseif #entries == 1000 then
     return pass .. ' (' .. entries[1000][1]

@@ -1,40 +1,49 @@
--- Stands before each script that ends a job well, only if it still is the caller's.
--- KEYS 1 stream of ready jobs, 2 leases, 3 meta, 4 the job; `forgotten` has the jobs of the last minutes that are forgotten
---   already: only if this one may be one of them soon, since a slot that moves holds up who names a key that is not there
--- ARGV 1 entry, 2 token of the claim, 3 how long to remember the job in ms, 4 how long a call that added it may be repeated
---   in ms, 5 channel of events, 6 event
--- Returns 1 completed | 0 another worker has it, nothing written | 2 there is no such job (any more) | 3 it was completed
---   before, by the same claim
-local function queue_end(forgotten)
-  local attempts, state, claim, ended, call =
-    unpack(redis.call('HMGET', KEYS[4], 'attempts', 'state', 'claim', 'ended', 'call'))
-  if not attempts then
-    return 2
-  end
-  if ended == ARGV[2] then
-    return 3
-  end
-  if state ~= 'Running' or claim ~= ARGV[2] .. ' ' .. attempts
-    or redis.call('XACK', KEYS[1], 'workers', ARGV[1]) == 0 then
-    return 0
-  end
-  redis.call('XDEL', KEYS[1], ARGV[1])
-  redis.call('ZREM', KEYS[2], ARGV[1] .. ' ' .. ARGV[2])
-  if call and forgotten then
-    local now = queue_time(KEYS[3])
-    if now then
-      redis.call('ZADD', forgotten, string.format('%.0f', now), call)
-      redis.call('ZREMRANGEBYSCORE', forgotten, '-inf', string.format('%.0f', now - tonumber(ARGV[4])))
-      redis.call('PEXPIRE', forgotten, ARGV[4])
+-- Precedes queue_batch. Completes the jobs that are still the caller's.
+-- Each job is {key, entry, token of the claim, event}. `keep` is how long to remember a job in ms. `forgotten` is the key of the
+-- recent jobs that are not remembered, or nil, and `repeats` is how long a call that added a job may be repeated in ms.
+-- Returns for each job 1 completed | 0 another worker has it, nothing written | 2 there is no such job (any more) | 3 the same
+-- claim has completed it before
+local function queue_end(ready, leases, jobs, keep, events, forgotten, repeats, now)
+  local reply, owned, entries, ended_leases, calls = {}, {}, {}, {}, {}
+  local time = forgotten and now and string.format('%.0f', now)
+  -- All reads come first, so that an error leaves no job half completed.
+  for i, job in ipairs(jobs) do
+    local stored = redis.call('HMGET', job[1], 'attempts', 'state', 'claim', 'ended', 'call')
+    if not stored[1] then
+      reply[i] = 2
+    elseif stored[4] == job[3] then
+      reply[i] = 3
+    elseif stored[2] ~= 'Running' or stored[3] ~= job[3] .. ' ' .. stored[1] then
+      reply[i] = 0
+    else
+      local n = #owned + 1
+      reply[i], owned[n], entries[n], ended_leases[n] = 1, job, job[2], job[2] .. ' ' .. job[3]
+      if time and stored[5] then
+        calls[#calls + 1] = time
+        calls[#calls + 1] = stored[5]
+      end
     end
   end
-  if ARGV[3] == '0' then
-    redis.call('DEL', KEYS[4])
-  else
-    redis.call('HSET', KEYS[4], 'state', 'Completed', 'ended', ARGV[2])
-    redis.call('HDEL', KEYS[4], 'payload', 'error', 'claim', 'due')
-    redis.call('PEXPIRE', KEYS[4], ARGV[3])
+  if not owned[1] then
+    return reply
   end
-  redis.call('PUBLISH', ARGV[5], ARGV[6])
-  return 1
+  redis.call('XACK', ready, 'workers', unpack(entries))
+  redis.call('XDEL', ready, unpack(entries))
+  redis.call('ZREM', leases, unpack(ended_leases))
+  if calls[1] then
+    redis.call('ZADD', forgotten, unpack(calls))
+    redis.call('ZREMRANGEBYSCORE', forgotten, '-inf', string.format('%.0f', now - tonumber(repeats)))
+    redis.call('PEXPIRE', forgotten, repeats)
+  end
+  for _, job in ipairs(owned) do
+    if keep == '0' then
+      redis.call('DEL', job[1])
+    else
+      redis.call('HDEL', job[1], 'payload', 'error', 'claim', 'due')
+      redis.call('HSET', job[1], 'state', 'Completed', 'ended', job[3])
+      redis.call('PEXPIRE', job[1], keep)
+    end
+    redis.call('PUBLISH', events, job[4])
+  end
+  return reply
 end

@@ -242,7 +242,7 @@ class QueueControlIT {
                         large.decrementAndGet();
                     }
                 },
-                new JobIntake(() -> true, new JobMemory(2_000_000), false));
+                new JobIntake(() -> true, new JobMemory(2_000_000)));
 
         soon().until(() -> mails.stats().waiting() + mails.stats().running() == 0);
         assertThat(most.get()).isBetween(2, 10);

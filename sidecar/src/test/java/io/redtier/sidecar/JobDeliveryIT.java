@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -147,6 +148,27 @@ class JobDeliveryIT {
         assertThat(world.call("GET", "queues/mails").json().getMap())
                 .containsEntry("running", 3)
                 .containsEntry("waiting", 2);
+    }
+
+    @Test
+    void aDeliveryHoldsNoThread() throws Exception {
+        CountDownLatch finish = new CountDownLatch(1);
+        app.behavior = job -> {
+            finish.await();
+            return new Answer(204, "");
+        };
+        app.listen();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+
+        IntStream.range(0, 3).forEach(i -> add("mails", "m" + i, "1"));
+        patiently().until(() -> app.received.size() == 3);
+
+        assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.startsWith("redtier-queue-mails-") || name.equals("redtier-delivery"));
+        finish.countDown();
+        awaitState("mails", "m2", "completed");
     }
 
     @Test

@@ -12,20 +12,42 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The test kit runs the scripts that cancel and delay jobs, and that delete dead letters. */
 class InMemoryJobsTest {
-    private static final PolicyDocument POLICIES = PolicyDocuments.read("""
+    private static final String POLICIES = """
             {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "catalog"},
              "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:6379"]}},
-             "queues": {"mail": {"cluster": "shop/shop", "keyPrefix": "catalog:", "workers": 1, "maxDeadLetters": 1}}}
-            """.getBytes(StandardCharsets.UTF_8));
+             "queues": {"mail": {"cluster": "shop/shop", "keyPrefix": "catalog:", "workers": %s, "maxDeadLetters": 1}}}
+            """;
+
+    private static PolicyDocument policies(int workers) {
+        return PolicyDocuments.read(POLICIES.formatted(workers).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void jobsRunInBatches() {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(policies(8))) {
+            Queue<Integer> mail = kit.redtier().queue("mail", Integer.class);
+            mail.addAll(IntStream.range(0, 100).mapToObj(NewJob::of).toList());
+            List<Integer> done = new CopyOnWriteArrayList<>();
+
+            mail.work(job -> done.add(job.payload()));
+
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> mail.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            assertThat(done).hasSize(100).doesNotHaveDuplicates();
+        }
+    }
 
     @Test
     void jobsCanBeCanceledDelayedAndRejected() {
-        try (InMemoryRedtier kit = InMemoryRedtier.start(POLICIES)) {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(policies(1))) {
             Queue<String> mail = kit.redtier().queue("mail", String.class);
             Stream.of("canceled", "later", "bad-1", "bad-2")
                     .forEach(id -> mail.add(NewJob.of(id).withId(id)));

@@ -32,16 +32,7 @@ public final class JobMemory {
 
     /** Reserves memory for the reply of a claim. */
     synchronized boolean tryClaim(long bytes, boolean idle) {
-        return room(bytes, idle) > 0 && tryFetch(bytes, ceiling());
-    }
-
-    /** Reserves memory for a prefetch, which leaves room for claims. */
-    synchronized boolean tryPrefetch(long bytes) {
-        return tryFetch(bytes, limit);
-    }
-
-    private boolean tryFetch(long bytes, long below) {
-        boolean fits = held + fetching < below;
+        boolean fits = room(bytes, idle) > 0 && held + fetching < ceiling();
         fetching += fits ? bytes : 0;
         return fits;
     }

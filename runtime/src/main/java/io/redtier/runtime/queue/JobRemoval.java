@@ -33,7 +33,7 @@ record JobRemoval(RedisConnection redis, QueueKeys keys) {
 
     /** Deletes a waiting or delayed job; false if it is neither. Can take one round trip for each 1000 waiting jobs. */
     boolean cancel(String id) {
-        List<String> named = List.of(keys.ready(), keys.delayed(), keys.meta(), keys.job(id));
+        List<String> named = List.of(keys.ready(), keys.delayed(), keys.meta(), keys.job(id), keys.leases());
         Object reply = bytes("");
         while (reply instanceof byte[] cursor) {
             reply = redis.eval(CANCEL, named, List.of(bytes(id), cursor), Repeat.UNSAFE);

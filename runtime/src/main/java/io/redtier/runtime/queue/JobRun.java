@@ -10,6 +10,7 @@ import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,30 +27,30 @@ final class JobRun<T> {
     /** After the visibility timeout, gives up an end that a reachable Redis has refused this often. */
     private static final int MAX_REFUSALS = 10;
 
-    private static final String END = "the result of";
-
     private final QueueWork<T> work;
+    private final JobReservation origin;
     private final Site site;
     private final Claimed claimed;
-    private final NextJobs nextJobs;
-    /** Brings the next job with the end of this one; null: none is known. */
-    private NextJobs.Turn turn;
+    private long started;
+    private long handlerNanos;
+    /** Null if the handler has succeeded. */
+    private Throwable error;
 
     private volatile long deadline;
     private volatile int progress;
     private volatile String resultJson;
-    /** Guarded by this: the thread while the handler runs, and why it was interrupted. */
-    private Thread handling;
+    /** Guarded by this: what interrupts the handler while it runs, and why it was interrupted. */
+    private Runnable interrupter;
 
     private Stop stopped = Stop.NONE;
     private volatile boolean abandoned;
 
     /** @param before {@link System#nanoTime} before the job was claimed */
-    JobRun(QueueWork<T> work, Site site, Claimed claimed, long before, NextJobs nextJobs) {
+    JobRun(QueueWork<T> work, JobReservation origin, Site site, Claimed claimed, long before) {
         this.work = work;
         this.site = site;
         this.claimed = claimed;
-        this.nextJobs = nextJobs;
+        this.origin = origin;
         prolong(before);
     }
 
@@ -57,35 +58,67 @@ final class JobRun<T> {
         return claimed.bytes();
     }
 
-    /** Runs the job; returns the turn with the next job for this thread, or null. */
-    NextJobs.Turn run() {
-        long started = System.nanoTime();
-        Throwable error = claimed.timedOut()
-                ? new IOException("its worker died, or was silent for longer than visibilityTimeout")
-                : handle();
-        if (error != null) {
-            AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress, System.nanoTime() - started);
-            Stop stop = stopped();
-            if (!persist(END, () -> recorder.record(error, stop)) && !claimed.timedOut()) {
-                reportLost();
-            }
-            return null;
+    /** Returns whether a batch of this location can complete the job. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean belongsTo(Site location, JobReservation reservation) {
+        return origin == reservation
+                && location.policy().keepCompleted().equals(site.policy().keepCompleted());
+    }
+
+    /** Calls the handler, and then {@code handled}. With a blocking handler, both run on the caller's thread. */
+    void start(Runnable handled) {
+        started = System.nanoTime();
+        if (claimed.timedOut()) {
+            ended(new IOException("its worker died, or was silent for longer than visibilityTimeout"), handled);
+        } else if (work.isAsync()) {
+            var unused = handleAsync().whenComplete((done, failure) -> ended(failure, handled));
+        } else {
+            ended(handle(), handled);
         }
-        JobMemory memory = work.intake().memory();
-        boolean prefetches = work.intake().open().getAsBoolean() && memory.tryPrefetch(QueueStore.MAX_BYTES);
-        try {
-            if (!complete(prefetches)) {
-                reportLost();
-                return null;
-            }
-            work.meters().ended(JobEvent.Type.Completed, System.nanoTime() - started);
-            if (turn == null || !persist("the start of the job after", this::beginNext) || turn.next() == null) {
-                return null;
-            }
-            memory.hold(turn.next().bytes() - bytes());
-            return turn;
-        } finally {
-            memory.fetched(prefetches ? QueueStore.MAX_BYTES : 0);
+    }
+
+    private void ended(Throwable failure, Runnable handled) {
+        error = failure;
+        handlerNanos = System.nanoTime() - started;
+        handled.run();
+    }
+
+    boolean hasSucceeded() {
+        return error == null;
+    }
+
+    long handlerNanos() {
+        return handlerNanos;
+    }
+
+    int resultLength() {
+        String result = resultJson;
+        return result == null ? 0 : result.length();
+    }
+
+    JobBatch.Completion completion() {
+        return new JobBatch.Completion(claimed.reserved(), event(JobEvent.Type.Completed));
+    }
+
+    /** Records the end of the attempt in Redis, without a batch. */
+    void record() {
+        if (hasSucceeded()) {
+            reportCompletion(persist(() -> JobBatch.complete(site, completion())));
+            return;
+        }
+        AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress, handlerNanos);
+        Stop stop = stopped();
+        if (!persist(() -> recorder.record(error, stop)) && !claimed.timedOut()) {
+            reportLost();
+        }
+    }
+
+    /** @param recorded false if another worker has the job */
+    void reportCompletion(boolean recorded) {
+        if (recorded) {
+            work.meters().completed(System.nanoTime() - started);
+        } else {
+            reportLost();
         }
     }
 
@@ -101,20 +134,12 @@ final class JobRun<T> {
         return stopped;
     }
 
-    private boolean beginNext() {
-        turn.begin();
-        return true;
-    }
-
     /** Calls the handler; returns its error, or null. */
     private Throwable handle() {
         try {
             T payload = work.codec().decodeForHandler(claimed.payload());
-            synchronized (this) {
-                if (stopped != Stop.NONE) {
-                    return new JobReturnedException("its worker was stopped before the handler started");
-                }
-                handling = Thread.currentThread();
+            if (!interruptWith(Thread.currentThread()::interrupt)) {
+                return notStarted();
             }
             work.handler().handle(new Handle(payload));
             return null;
@@ -123,31 +148,46 @@ final class JobRun<T> {
             return e;
         } finally {
             synchronized (this) {
-                handling = null;
+                interrupter = null;
                 // Clears our own interrupt: the thread still has to report to Redis.
                 Thread.interrupted();
             }
         }
     }
 
-    private boolean complete(boolean prefetches) {
-        Duration keep = site.policy().keepCompleted();
+    private CompletableFuture<Void> handleAsync() {
         try {
-            turn = prefetches ? nextJobs.turn(site.store()) : null;
-            if (turn != null) {
-                return turn.complete(claimed, keep, event(JobEvent.Type.Completed));
+            T payload = work.codec().decodeForHandler(claimed.payload());
+            if (stopped() != Stop.NONE) {
+                return CompletableFuture.failedFuture(notStarted());
             }
-        } catch (RuntimeException | Error e) {
-            LOG.debug("could not record the completion of job {}, retrying", claimed.id(), e);
+            CompletableFuture<Void> attempt = work.asyncHandler().start(new Handle(payload));
+            Runnable abort =
+                    () -> attempt.completeExceptionally(new WorkerTerminatingException("its worker was stopped"));
+            if (!interruptWith(abort)) {
+                abort.run();
+            }
+            return attempt;
+        } catch (Throwable e) {
+            return CompletableFuture.failedFuture(e);
         }
-        return persist(END, () -> site.store().complete(claimed, keep, event(JobEvent.Type.Completed)));
+    }
+
+    /** Returns false if the job was interrupted before. */
+    private synchronized boolean interruptWith(Runnable action) {
+        interrupter = action;
+        return stopped == Stop.NONE;
+    }
+
+    private static JobReturnedException notStarted() {
+        return new JobReturnedException("its worker was stopped before the handler started");
     }
 
     /**
      * Repeats a call until Redis accepts it, also after errors such as a lack of memory: otherwise a completed job
      * would run again.
      */
-    private boolean persist(String what, BooleanSupplier call) {
+    private boolean persist(BooleanSupplier call) {
         long end = System.nanoTime() + MAX_PERSIST_TIME.toNanos();
         int refusals = 0;
         while (true) {
@@ -159,8 +199,7 @@ final class JobRun<T> {
                 boolean refused = refusals > MAX_REFUSALS && now - deadline >= 0;
                 if (abandoned || refused || now - end >= 0 || !Sleep.forMillis(PAUSE_MILLIS)) {
                     LOG.warn(
-                            "{} job {} of queue \"{}\" could not be recorded in Redis: {}",
-                            what,
+                            "the result of job {} of queue \"{}\" could not be recorded in Redis: {}",
                             claimed.id(),
                             work.queue(),
                             e.getMessage());
@@ -185,7 +224,7 @@ final class JobRun<T> {
     }
 
     void interruptIfSilent() {
-        if (System.nanoTime() - deadline >= 0 && !work.intake().handlerTimesOut()) {
+        if (System.nanoTime() - deadline >= 0 && !work.isAsync()) {
             interrupt(Stop.SILENT);
         }
     }
@@ -211,8 +250,8 @@ final class JobRun<T> {
     private synchronized void interrupt(Stop reason) {
         if (stopped == Stop.NONE && !claimed.timedOut()) {
             stopped = reason;
-            if (handling != null) {
-                handling.interrupt();
+            if (interrupter != null) {
+                interrupter.run();
             }
         }
     }

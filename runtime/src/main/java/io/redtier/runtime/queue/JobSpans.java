@@ -1,5 +1,6 @@
 package io.redtier.runtime.queue;
 
+import io.redtier.runtime.Job;
 import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.trace.Operation;
 import io.redtier.runtime.trace.TraceSpan;
@@ -32,12 +33,25 @@ record JobSpans(String queue, Tracing tracing) {
             return handler;
         }
         return job -> {
-            TraceSpan span = tracing.startJob(queue, ((RunningJob) job).trace().parent());
-            span.set("redtier.job.attempt", job.attempt());
-            TracedCalls.within(span, () -> {
+            TracedCalls.within(start(job), () -> {
                 handler.handle(job);
                 return null;
             });
         };
+    }
+
+    /** Returns a handler that starts each attempt in a span, which ends with the attempt. */
+    <T> AsyncJobHandler<T> tracedAsync(AsyncJobHandler<T> handler) {
+        if (tracing.equals(Tracing.NONE)) {
+            return handler;
+        }
+        return job ->
+                TracedCalls.withinAsync(start(job), () -> handler.start(job)).toCompletableFuture();
+    }
+
+    private TraceSpan start(Job<?> job) {
+        TraceSpan span = tracing.startJob(queue, ((RunningJob) job).trace().parent());
+        span.set("redtier.job.attempt", job.attempt());
+        return span;
     }
 }

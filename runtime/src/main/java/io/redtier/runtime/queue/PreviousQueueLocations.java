@@ -17,11 +17,13 @@ final class PreviousQueueLocations {
     private static final Logger LOG = LoggerFactory.getLogger(PreviousQueueLocations.class);
     /** Other processes may learn of the change later, and add jobs until then. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /** Between two counts of a location's jobs, and after a failure. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final String queue;
     private final List<Former> formers = new ArrayList<>();
     private Site site;
-    private JobReservation jobReservation = new JobReservation();
+    private JobReservation jobReservation = new JobReservation(System::nanoTime);
 
     PreviousQueueLocations(String queue) {
         this.queue = queue;
@@ -31,6 +33,7 @@ final class PreviousQueueLocations {
         private final Site site;
         private final JobReservation jobReservation;
         private long lastJob = System.nanoTime();
+        private long nextCheck = lastJob;
         /** Why its jobs could not be claimed the last time; null if they could. */
         private String problem;
 
@@ -42,7 +45,8 @@ final class PreviousQueueLocations {
 
     /** Claims from one location. */
     interface Claim {
-        void from(Site site, JobReservation jobReservation);
+        /** Returns the nanoseconds until the next claim. */
+        long from(Site site, JobReservation jobReservation);
     }
 
     /** Claims from the current location. Each location has its own reservation, so that none delays another. */
@@ -51,7 +55,7 @@ final class PreviousQueueLocations {
             LOG.info("queue \"{}\" has moved; jobs that remain at {} are still processed", queue, base(site));
             formers.removeIf(previous -> isSame(previous.site, now));
             formers.add(new Former(site, jobReservation));
-            jobReservation = new JobReservation();
+            jobReservation = new JobReservation(System::nanoTime);
         }
         site = now;
         return jobReservation;
@@ -66,6 +70,19 @@ final class PreviousQueueLocations {
         return jobReservation;
     }
 
+    Site latestSite() {
+        return site;
+    }
+
+    /** Returns how many workers all locations need for their reserved jobs. */
+    int workersNeeded() {
+        int needed = jobReservation.workersNeeded();
+        for (Former previous : formers) {
+            needed += previous.jobReservation.workersNeeded();
+        }
+        return needed;
+    }
+
     /** A cluster name may now mean another Redis, and another address may lead to the same one. */
     private static boolean isSame(Site one, Site other) {
         return one.store().keys().equals(other.store().keys())
@@ -76,22 +93,13 @@ final class PreviousQueueLocations {
         return site.store().keys().base();
     }
 
-    /** Claims from each previous location, and forgets those without jobs for a while. */
-    void claim(Claim claim) {
+    /** Claims from each previous location, and forgets those without jobs for a while. Returns the nanoseconds until the next claim. */
+    long claim(Claim claim) {
+        long pause = INTERVAL.toNanos();
         // Some turn out late to differ in the address only.
         formers.removeIf(previous -> isSame(previous.site, site));
         for (Former previous : List.copyOf(formers)) {
-            try {
-                claim.from(previous.site, previous.jobReservation);
-                previous.problem = null;
-                QueueStats left = previous.site.store().stats();
-                if (left.waiting() + left.running() + left.delayed() > 0) {
-                    previous.lastJob = System.nanoTime();
-                    previous.site.noteUnfinished();
-                }
-            } catch (RedisUnavailableException e) {
-                previous.problem = e.getMessage();
-            }
+            pause = Math.min(pause, claim(claim, previous));
             if (System.nanoTime() - previous.lastJob >= PATIENCE.toNanos()) {
                 formers.remove(previous);
                 if (previous.problem != null) {
@@ -103,6 +111,31 @@ final class PreviousQueueLocations {
                             previous.problem);
                 }
             }
+        }
+        return pause;
+    }
+
+    private static long claim(Claim claim, Former previous) {
+        boolean due = System.nanoTime() - previous.nextCheck >= 0;
+        if (previous.problem != null && !due) {
+            return INTERVAL.toNanos();
+        }
+        try {
+            long pause = claim.from(previous.site, previous.jobReservation);
+            if (due) {
+                QueueStats left = previous.site.store().statsWithoutWaiting();
+                previous.nextCheck = System.nanoTime() + INTERVAL.toNanos();
+                if (left.waiting() + left.running() + left.delayed() > 0) {
+                    previous.lastJob = System.nanoTime();
+                    previous.site.noteUnfinished();
+                }
+            }
+            previous.problem = null;
+            return pause;
+        } catch (RedisUnavailableException e) {
+            previous.problem = String.valueOf(e.getMessage());
+            previous.nextCheck = System.nanoTime() + INTERVAL.toNanos();
+            return INTERVAL.toNanos();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.redtier.runtime.queue;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.QueueStats;
 import java.time.Duration;
@@ -15,10 +16,20 @@ public final class QueueMeters {
     private final String queue;
     private volatile QueueStats latest = new QueueStats(0, 0, 0, 0, Duration.ZERO);
 
+    /** Registered with the first completed job. */
+    private volatile Timer completed;
+
     /** @param queue its name */
     public QueueMeters(MeterRegistry registry, String queue) {
         this.registry = registry;
         this.queue = queue;
+    }
+
+    void completed(long nanos) {
+        if (completed == null) {
+            completed = registry.timer("redtier.queue.jobs", "queue", queue, "result", "completed");
+        }
+        completed.record(nanos, TimeUnit.NANOSECONDS);
     }
 
     void ended(JobEvent.Type result, long nanos) {

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Adds, claims and ends jobs of one queue in Redis. Each method is one round trip unless it says otherwise. A job ends
- * in the Redis in which it was claimed, also after the policy document has named another one.
+ * Adds, extends and fails jobs of one queue in Redis; {@link JobBatch} claims and completes them. Each method is one round trip
+ * unless it says otherwise. A job ends in the Redis in which it was claimed, also after the policy document has named another one.
  *
  * @param redis the connection
  * @param keys  names of its keys
@@ -30,15 +30,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     static final String WORK = "work";
     /** Bytes of payloads per reply; the rest comes with the next one. */
     static final int MAX_BYTES = 1 << 20;
-    /** Longest time between claim and begin of a job. Longer than any call takes. */
-    private static final Duration LONGEST_RESERVATION = Duration.ofSeconds(10);
-    /** Longer than any call is retried. */
-    private static final Duration REPEATED_FOR = Duration.ofMinutes(2);
 
     private static final Script ADD = timed("queue_add");
-    private static final Script CLAIM = timed("queue_take", "queue_claim");
-    private static final Script BEGIN = timed("queue_attempt", "queue_begin");
-    private static final Script COMPLETE = timed("queue_end", "queue_complete");
     private static final Script FAIL = timed("queue_fail");
     private static final Script EXTEND = timed("queue_extend");
     private static final Script STATS = Script.load("queue_stats");
@@ -62,16 +55,6 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
      * @param token of the claim, unique
      */
     record Reserved(String entry, String token, String id) {}
-
-    /** A job that was ready and unclaimed when the caller last heard. */
-    record Coming(String entry, String id) {
-        Reserved by(String token) {
-            return new Reserved(entry, token, id);
-        }
-    }
-
-    /** Reserved jobs, ms until the next delayed one is due (-1: none), and the jobs that come next, if requested. */
-    record Reservation(List<Reserved> jobs, long nextDueMillis, List<Coming> coming) {}
 
     /**
      * A claimed job.
@@ -123,105 +106,6 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
         Stream.of(trace.parent(), trace.state()).filter(Objects::nonNull).forEach(text -> arguments.add(bytes(text)));
         return ((List<?>) redis.eval(ADD, named, arguments, Repeat.PATIENT))
                 .stream().map(ScriptValues::isOne).toList();
-    }
-
-    /**
-     * Reserves jobs that are to be begun at once.
-     *
-     * @param token new
-     * @param lost  token of an earlier call whose reply was lost; else empty
-     * @param told  how many of the next jobs to return
-     */
-    Reservation reserve(QueueEntry policy, int most, String token, String lost, int told) {
-        Duration silence = policy.visibilityTimeout();
-        List<?> reply = (List<?>) redis.eval(
-                CLAIM,
-                List.of(keys.ready(), keys.delayed(), keys.leases(), keys.meta()),
-                List.of(
-                        bytes(token),
-                        bytes(most),
-                        bytes(reservation(silence).toMillis()),
-                        bytes(silence.toMillis()),
-                        bytes(lost),
-                        bytes(told)),
-                Repeat.UNSAFE);
-        List<Reserved> jobs = coming((List<?>) reply.get(1)).stream()
-                .map(job -> job.by(token))
-                .toList();
-        return new Reservation(jobs, (Long) reply.get(0), coming((List<?>) reply.get(2)));
-    }
-
-    /** How long a job stays reserved. */
-    static Duration reservation(Duration visibilityTimeout) {
-        return visibilityTimeout.compareTo(LONGEST_RESERVATION) < 0 ? visibilityTimeout : LONGEST_RESERVATION;
-    }
-
-    /** Parses a reply with an entry and an id for each job. */
-    static List<Coming> coming(List<?> reply) {
-        List<Coming> jobs = new ArrayList<>(reply.size() / 2);
-        for (int i = 0; i < reply.size(); i += 2) {
-            jobs.add(new Coming(text(reply.get(i)), text(reply.get(i + 1))));
-        }
-        return jobs;
-    }
-
-    /**
-     * Begins the next attempt of jobs that one claim has reserved. May be called again, also for those that it has
-     * begun.
-     *
-     * @return the first jobs, at least one; null for those that others have by now
-     */
-    List<Claimed> begin(QueueEntry policy, List<Reserved> jobs) {
-        List<String> named = new ArrayList<>(List.of(keys.ready(), keys.leases(), keys.meta()));
-        List<byte[]> arguments = new ArrayList<>(List.of(
-                bytes(jobs.get(0).token()), bytes(policy.visibilityTimeout().toMillis()), bytes(MAX_BYTES)));
-        for (Reserved job : jobs) {
-            named.add(keys.job(job.id()));
-            arguments.add(bytes(job.entry()));
-        }
-        List<Claimed> begun = new ArrayList<>();
-        for (Object item : (List<?>) redis.eval(BEGIN, named, arguments, Repeat.SAFE)) {
-            begun.add(item instanceof List<?> job ? claimed(jobs.get(begun.size()), job) : null);
-        }
-        return begun;
-    }
-
-    /** Parses an attempt from a reply. */
-    static Claimed claimed(Reserved reserved, List<?> job) {
-        return new Claimed(
-                reserved,
-                Math.toIntExact((Long) job.get(0)),
-                Math.toIntExact((Long) job.get(1)),
-                (byte[]) job.get(2),
-                !isOne(job.get(3)),
-                Math.toIntExact((Long) job.get(4)),
-                job.size() > 5
-                        ? new JobTrace(text(job.get(5)), job.size() > 6 ? text(job.get(6)) : null)
-                        : JobTrace.NONE);
-    }
-
-    /** False if another worker has it. */
-    boolean complete(Claimed job, Duration keep, byte[] event) {
-        List<String> named = new ArrayList<>(List.of(keys.ready(), keys.leases(), keys.meta(), keys.job(job.id())));
-        named.addAll(forgetting(keep));
-        Object reply = redis.eval(COMPLETE, named, ending(job, keep, event), Repeat.PATIENT);
-        return !Long.valueOf(0).equals(reply);
-    }
-
-    /** The last key of the scripts that complete a job, if any. */
-    List<String> forgetting(Duration keep) {
-        return keep.compareTo(REPEATED_FOR) < 0 ? List.of(keys.forgotten()) : List.of();
-    }
-
-    /** The first arguments of the scripts that complete a job. */
-    List<byte[]> ending(Claimed job, Duration keep, byte[] event) {
-        return List.of(
-                bytes(job.reserved().entry()),
-                bytes(job.reserved().token()),
-                bytes(keep.toMillis()),
-                bytes(REPEATED_FOR.toMillis()),
-                bytes(keys.events()),
-                event);
     }
 
     /**
@@ -280,11 +164,20 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     }
 
     QueueStats stats() {
+        return stats(Repeat.PATIENT);
+    }
+
+    /** Fails soon while Redis is unavailable. */
+    QueueStats statsWithoutWaiting() {
+        return stats(Repeat.SAFE);
+    }
+
+    private QueueStats stats(Repeat repeat) {
         List<?> reply = (List<?>) redis.eval(
                 STATS,
                 List.of(keys.ready(), keys.delayed(), keys.dead(), keys.leases(), keys.meta()),
                 List.of(),
-                Repeat.PATIENT);
+                repeat);
         return new QueueStats(
                 (Long) reply.get(0),
                 (Long) reply.get(1),

@@ -132,13 +132,18 @@ public final class StreamQueue<T> implements Queue<T> {
         if (handler == null) {
             throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
+        return start(new QueueWork<>(name, codec, spans.traced(handler), null, intake, meters));
+    }
+
+    /** Starts workers that hold no thread while a job runs. */
+    public StreamWorkers<T> workAsync(AsyncJobHandler<? super T> handler, JobIntake intake) {
+        return start(new QueueWork<>(name, codec, null, spans.tracedAsync(handler), intake, meters));
+    }
+
+    private StreamWorkers<T> start(QueueWork<T> work) {
         store();
         codec.noteWorkers();
-        StreamWorkers<T> workers = new StreamWorkers<>(
-                new QueueWork<>(name, codec, spans.traced(handler), intake, meters),
-                () -> site(policies.current()),
-                notifier,
-                running::remove);
+        StreamWorkers<T> workers = new StreamWorkers<>(work, () -> site(policies.current()), notifier, running::remove);
         running.add(workers);
         workers.start();
         return workers;

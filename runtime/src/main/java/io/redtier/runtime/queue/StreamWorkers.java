@@ -1,22 +1,18 @@
 package io.redtier.runtime.queue;
 
+import static io.redtier.runtime.queue.BatchSender.LONGEST_PAUSE;
+
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.Workers;
-import io.redtier.runtime.queue.QueueStore.Claimed;
-import io.redtier.runtime.queue.QueueStore.Reservation;
+import io.redtier.runtime.queue.BatchSender.Intake;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.PubSubNotifier;
-import io.redtier.runtime.redis.Subscription.Topic;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,53 +20,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims and runs jobs of one queue. One thread claims as many jobs as workers are free: on a new job, a free worker
- * or a due delayed job, and once a second. On a long queue, a worker gets the next job with the end of the last one.
- * So no job waits in one process while a worker is free in another.
+ * Claims and runs jobs of one queue. One thread sends a {@link JobBatch} when jobs have finished, and for idle workers when a job
+ * is announced or due, and once a second. Jobs that finish during a round trip share the next one.
  */
 public final class StreamWorkers<T> implements Workers {
     private static final Logger LOG = LoggerFactory.getLogger(StreamWorkers.class);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration FOR_GIVING_BACK = Duration.ofSeconds(3);
     private static final Duration AFTER_ERROR = Duration.ofMillis(200);
-    /** While jobs wait for memory, which other queues free without waking this one. */
-    private static final Duration FOR_MEMORY = Duration.ofMillis(50);
+    private static final Duration WATCH_INTERVAL = Duration.ofMillis(10);
 
     private static final Duration STATS_INTERVAL = Duration.ofSeconds(10);
 
     private final String queue;
     private final QueueWork<T> work;
-    private final JobMemory memory;
     private final Supplier<Site> sites;
-    private final PubSubNotifier notifier;
     private final Consumer<AutoCloseable> onClose;
-    private final Set<Worker> busy = ConcurrentHashMap.newKeySet();
-    private final NextJobs nextJobs = new NextJobs();
+    private final JobSlots<T> slots;
+    private final BatchSender<T> sender;
+    private final WorkSignals signals;
     private final PreviousQueueLocations places;
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final ExecutorService executor;
-    private volatile boolean closed;
-    private volatile boolean abandoned;
-    private volatile PubSubNotifier.Wait wait;
-    private Topic topic;
     private boolean troubled;
-    /** The expected size of a job: the maximum at first, and then about the largest recent one. */
-    private long bytesPerJob = QueueStore.MAX_BYTES;
-
+    private long pauseNanos;
+    private long watched = System.nanoTime();
     private long statsTaken = System.nanoTime() - STATS_INTERVAL.toNanos();
 
     StreamWorkers(QueueWork<T> work, Supplier<Site> sites, PubSubNotifier notifier, Consumer<AutoCloseable> onClose) {
         this.queue = work.queue();
         this.work = work;
-        this.memory = work.intake().memory();
         this.places = new PreviousQueueLocations(queue);
         this.sites = sites;
-        this.notifier = notifier;
         this.onClose = onClose;
-        AtomicInteger number = new AtomicInteger();
-        this.executor = Executors.newCachedThreadPool(
-                task -> DaemonThreads.create(task, "redtier-queue-" + queue + "-" + number.incrementAndGet()));
+        this.slots = new JobSlots<>(work);
+        this.sender = new BatchSender<>(slots, work.intake().memory());
+        this.signals = new WorkSignals(notifier, slots.finished()::wake);
     }
 
     void start() {
@@ -80,10 +64,10 @@ public final class StreamWorkers<T> implements Workers {
 
     private void claimUntilClosed() {
         try {
-            while (!closed) {
+            while (!slots.isClosed()) {
                 claimOnce();
             }
-            begin(places.latest());
+            returnAssigned();
         } catch (RuntimeException | Error e) {
             LOG.warn(
                     "claimed jobs of queue \"{}\" could not be started;"
@@ -91,21 +75,32 @@ public final class StreamWorkers<T> implements Workers {
                     queue,
                     e.getMessage());
         } finally {
-            if (wait != null) {
-                wait.close();
-            }
+            signals.stop();
             ended.countDown();
+        }
+    }
+
+    /** The closed slots return each job that is begun. */
+    private void returnAssigned() {
+        long pause = 0;
+        while (pause == 0 && places.latest().hasAssigned()) {
+            pause = sender.send(places.latestSite(), places.latest(), Intake.CLOSED, () -> 0);
         }
     }
 
     /** Claims jobs until closed; no exception, lack of memory or stray interrupt may end the workers. */
     private void claimOnce() {
         try {
-            // First, so that the handler's own thread usually records the timeout.
-            busy.forEach(worker -> worker.run.interruptIfSilent());
-            Duration pause = claim();
-            busy.forEach(worker -> worker.run.noteUnfinished());
-            pause(pause);
+            try {
+                sender.await(pauseNanos);
+                pauseNanos = 0;
+                watch();
+                if (!slots.isClosed()) {
+                    pauseNanos = claim();
+                }
+            } finally {
+                sender.recordRest();
+            }
         } catch (InterruptedException | RuntimeException | Error e) {
             try {
                 LOG.error("claiming jobs of queue \"{}\" failed, retrying", queue, e);
@@ -116,170 +111,81 @@ public final class StreamWorkers<T> implements Workers {
         }
     }
 
-    /** How long to wait for the next claim. */
-    private Duration claim() {
+    /** Precedes each claim, so that the handler's own thread usually records a timeout. */
+    private void watch() {
+        if (System.nanoTime() - watched >= WATCH_INTERVAL.toNanos()) {
+            watched = System.nanoTime();
+            slots.forEach(JobRun::interruptIfSilent);
+            slots.forEach(JobRun::noteUnfinished);
+            slots.retryUnrecorded();
+        }
+    }
+
+    /** Returns the nanoseconds until the next claim. */
+    private long claim() {
         try {
             Site site = sites.get();
-            listenTo(site.store().wakeUps());
-            Duration pause = claim(site);
+            long pause = claim(site);
             if (System.nanoTime() - statsTaken >= STATS_INTERVAL.toNanos()) {
                 statsTaken = System.nanoTime();
-                work.meters().update(site.store().stats());
+                work.meters().update(site.store().statsWithoutWaiting());
             }
             troubled = false;
             return pause;
         } catch (RedisUnavailableException | UnknownPolicyException e) {
-            trouble(e.getMessage());
+            if (troubled) {
+                return LONGEST_PAUSE;
+            }
+            LOG.warn("could not claim jobs of queue \"{}\", retrying: {}", queue, e.getMessage());
+            troubled = true;
+            // After a lost reply, the attempts of the batch are already timing out.
+            return 0;
         }
-        return LONGEST_PAUSE;
     }
 
-    private Duration claim(Site site) {
-        JobReservation jobReservation = places.intakeOf(site);
+    private long claim(Site site) {
+        JobReservation current = places.intakeOf(site);
         boolean open = !site.policy().paused() && work.intake().open().getAsBoolean();
         // Previous locations first: the current one may never run out of jobs. They are watched also during a pause.
-        places.claim((previous, reservation) -> claim(previous, reservation, open));
-        nextJobs.giveFrom(
-                open && places.areNone() && busy.size() <= site.policy().workers() ? site : null);
-        long nextDueMillis = claim(site, jobReservation, open);
-        if (site.policy().workers() <= busy.size()) {
-            return LONGEST_PAUSE;
+        long pause = places.claim(
+                (previous, reservation) -> send(previous, reservation, open ? Intake.OPEN : Intake.CLOSED));
+        if (!open || sender.unfinished() + current.size() >= site.policy().workers()) {
+            signals.stop();
+        } else if (signals.listen(site.store().wakeUps())) {
+            current.expectJobs();
         }
-        return nextDueMillis < 0 || nextDueMillis > LONGEST_PAUSE.toMillis()
-                ? LONGEST_PAUSE
-                : Duration.ofMillis(nextDueMillis + 1);
+        Intake intake = !open ? Intake.CLOSED : places.areNone() ? Intake.EAGER : Intake.YIELDING;
+        return Math.min(pause, send(site, current, intake));
     }
 
-    /** Returns in how many ms another claim may find jobs, or -1 if that is unknown. */
-    private long claim(Site site, JobReservation jobReservation, boolean open) {
-        begin(jobReservation);
-        int free = site.policy().workers() - busy.size();
-        if (free <= 0 || closed || !open) {
-            return -1;
-        }
-        int most = (int) Math.min(free, memory.room(bytesPerJob, busy.isEmpty()));
-        if (most == 0 || !jobReservation.isEmpty()) {
-            return FOR_MEMORY.toMillis();
-        }
-        Reservation reservation = jobReservation.reserve(site, most);
-        nextJobs.saw(site.store(), reservation.coming());
-        begin(jobReservation);
-        boolean moreMayWait = most < free && reservation.jobs().size() == most;
-        return moreMayWait || !jobReservation.isEmpty() ? 0 : reservation.nextDueMillis();
-    }
-
-    private void begin(JobReservation jobReservation) {
-        jobReservation.begin(this::start, memory, busy::isEmpty);
-    }
-
-    private void start(Site site, Claimed job, long before) {
-        bytesPerJob = Math.max(job.bytes(), bytesPerJob / 2);
-        Worker worker = new Worker(site, job, before);
-        busy.add(worker);
-        memory.hold(job.bytes());
-        if (closed) {
-            worker.run.interruptForStop();
-            worker.run();
-            return;
-        }
-        try {
-            executor.execute(worker);
-        } catch (RuntimeException | Error e) {
-            // No thread is available: the job is begun again later.
-            busy.remove(worker);
-            memory.hold(-job.bytes());
-            throw e;
-        }
-    }
-
-    /** Runs a job, then the next ones that arrive with the end of each. */
-    private final class Worker implements Runnable {
-        private volatile JobRun<T> run;
-
-        Worker(Site site, Claimed job, long before) {
-            run = new JobRun<>(work, site, job, before, nextJobs);
-        }
-
-        @Override
-        public void run() {
-            try {
-                NextJobs.Turn next = run.run();
-                while (next != null) {
-                    run = new JobRun<>(work, next.site(), next.next(), next.before(), nextJobs);
-                    if (closed) {
-                        run.interruptForStop();
-                    }
-                    if (abandoned) {
-                        run.abandon();
-                    }
-                    next = run.run();
-                }
-            } finally {
-                memory.hold(-run.bytes());
-                busy.remove(this);
-                wake();
-            }
-        }
-    }
-
-    private void listenTo(Topic current) {
-        if (!current.equals(topic)) {
-            PubSubNotifier.Wait before = wait;
-            wait = notifier.await(current, QueueStore.WORK);
-            topic = current;
-            if (before != null) {
-                before.close();
-            }
-        }
-    }
-
-    private void pause(Duration time) throws InterruptedException {
-        if (wait != null) {
-            wait.forUpTo(time);
-        } else {
-            TimeUnit.NANOSECONDS.sleep(time.toNanos());
-        }
+    private long send(Site site, JobReservation reservation, Intake intake) {
+        return sender.send(site, reservation, intake, () -> places.workersNeeded() - reservation.workersNeeded());
     }
 
     /** Makes the workers check their intake now, instead of within a second. */
     public void wake() {
-        PubSubNotifier.Wait current = wait;
-        if (current != null) {
-            current.wake();
-        }
-    }
-
-    private void trouble(String message) {
-        nextJobs.giveFrom(null);
-        if (!troubled) {
-            LOG.warn("could not claim jobs of queue \"{}\", retrying: {}", queue, message);
-        }
-        troubled = true;
+        slots.finished().wake();
     }
 
     @Override
     public int running() {
-        return busy.size();
+        return slots.size();
     }
 
     @Override
     public boolean stop(Duration patience) {
-        closed = true;
-        nextJobs.close();
-        wake();
+        slots.close();
         boolean done = awaitJobs(patience);
         if (!done) {
-            busy.forEach(worker -> worker.run.interruptForStop());
+            slots.forEach(JobRun::interruptForStop);
             // Interrupted jobs are returned, which needs open connections.
             boolean interrupted = Thread.interrupted();
-            awaitEnd(FOR_GIVING_BACK);
+            awaitEnd(FOR_GIVING_BACK.toNanos());
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
-        abandoned = true;
-        busy.forEach(worker -> worker.run.abandon());
-        executor.shutdown();
+        slots.abandon();
         onClose.accept(this);
         return done;
     }
@@ -287,28 +193,25 @@ public final class StreamWorkers<T> implements Workers {
     /** Watches the running jobs in place of the claiming thread, which has ended; false if one was not done in time. */
     private boolean awaitJobs(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
-        boolean inTime = true;
-        while (deadline - System.nanoTime() > LONGEST_PAUSE.toNanos()
+        AtomicBoolean silent = new AtomicBoolean();
+        while (deadline - System.nanoTime() > LONGEST_PAUSE
                 && !Thread.currentThread().isInterrupted()) {
             if (awaitEnd(LONGEST_PAUSE)) {
-                return inTime;
+                return !silent.get();
             }
-            for (Worker worker : busy) {
-                inTime &= !worker.run.interruptForStopIfSilent();
-                worker.run.noteUnfinished();
-            }
+            slots.forEach(run -> {
+                silent.compareAndSet(false, run.interruptForStopIfSilent());
+                run.noteUnfinished();
+            });
+            slots.retryUnrecorded();
         }
-        return awaitEnd(Duration.ofNanos(deadline - System.nanoTime())) && inTime;
+        return awaitEnd(deadline - System.nanoTime()) && !silent.get();
     }
 
-    private boolean awaitEnd(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    private boolean awaitEnd(long nanos) {
+        long deadline = System.nanoTime() + nanos;
         try {
-            if (!ended.await(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-                return false;
-            }
-            executor.shutdown();
-            return executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return ended.await(nanos, TimeUnit.NANOSECONDS) && slots.awaitEmpty(deadline);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

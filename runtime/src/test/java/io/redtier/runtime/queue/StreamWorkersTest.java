@@ -21,6 +21,7 @@ class StreamWorkersTest {
                                 "mail",
                                 new JobCodec<>("mail", PayloadFormat.of(json, false), json.constructType(String.class)),
                                 job -> {},
+                                null,
                                 JobIntake.unrestricted(),
                                 new QueueMeters(new SimpleMeterRegistry(), "mail")),
                         () -> {

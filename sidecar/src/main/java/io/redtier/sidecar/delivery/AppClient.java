@@ -24,17 +24,11 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 
-/** Posts jobs to the app, for threads that wait for the response. Thread-safe. */
+/** Posts jobs to the app, on one event loop. Thread-safe, except for exchanges and timers, which belong to that event loop. */
 final class AppClient {
     private static final int CONNECT_MILLIS = 5000;
-    private static final int POLL_MILLIS = 10;
     /** The policies' {@code workers} bound the connections. */
     private static final int MAX_CONNECTIONS = 10_000;
     /** Servers close idle connections after two seconds or more. */
@@ -106,72 +100,63 @@ final class AppClient {
         }
     }
 
-    /** Starts to post JSON. The caller must close the result. */
-    Exchange post(Request request, Buffer json) {
-        Exchange exchange = new Exchange(request, json);
-        context.runOnContext(now -> exchange.connect());
-        return exchange;
+    void runOnEventLoop(Runnable task) {
+        context.runOnContext(now -> task.run());
     }
 
-    /** One request. Its private methods run on the event loop. */
-    final class Exchange implements AutoCloseable {
-        private final CompletableFuture<Reply> reply = new CompletableFuture<>();
+    long setTimer(long millis, Runnable task) {
+        return context.owner().setTimer(millis, fired -> task.run());
+    }
+
+    void cancelTimer(long timer) {
+        context.owner().cancelTimer(timer);
+    }
+
+    /**
+     * Returns an exchange that posts JSON when it is connected.
+     *
+     * @param outcome is called once, with the response or with a failure: a {@link ConnectException} if nothing was sent, an
+     *     {@link UnreadException} if the app has not read the request, or another {@link IOException} if the connection broke
+     *     before the status arrived
+     */
+    Exchange prepare(Request request, Buffer json, BiConsumer<Reply, Exception> outcome) {
+        return new Exchange(request, json, outcome);
+    }
+
+    /** One request. */
+    final class Exchange {
         private final Request posted;
+        private final BiConsumer<Reply, Exception> outcome;
         private final Buffer body = Buffer.buffer(0);
         /** Null after it was written. */
         private Buffer json;
 
         private HttpClientRequest open;
         private boolean whole = true;
+        private boolean ended;
 
-        private Exchange(Request posted, Buffer json) {
+        private Exchange(Request posted, Buffer json, BiConsumer<Reply, Exception> outcome) {
             this.posted = posted;
             this.json = json;
+            this.outcome = outcome;
         }
 
-        /**
-         * Returns the response, or empty if it has not arrived within the time.
-         *
-         * @throws ConnectException if nothing was sent
-         * @throws UnreadException  if the app has not read the request
-         * @throws IOException      if the connection broke in another way before the status arrived
-         */
-        Optional<Reply> await(Duration time) throws IOException, InterruptedException {
-            try {
-                return Optional.of(reply.get(time.toNanos(), TimeUnit.NANOSECONDS));
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
-            } catch (TimeoutException e) {
-                return Optional.empty();
+        private void end(Reply reply, Exception failure) {
+            if (!ended) {
+                ended = true;
+                outcome.accept(reply, failure);
             }
         }
 
-        /** As {@link #await}, until the event loop has read what has arrived so far. A stalled sidecar is not the app's fault. */
-        Optional<Reply> awaitArrived() throws IOException, InterruptedException {
-            CountDownLatch polled = new CountDownLatch(1);
-            // The event loop polls its sockets before it runs a timer that it has set itself.
-            context.runOnContext(now -> context.owner().setTimer(POLL_MILLIS, fired -> polled.countDown()));
-            var unused = polled.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
-            return await(Duration.ZERO);
-        }
-
-        /** Closes the connection if the response has not arrived. */
-        @Override
-        public synchronized void close() {
-            if (reply.cancel(false)) {
-                context.runOnContext(now -> abort());
+        /** Ends the exchange with a failure, and closes its connection if the response has not arrived. */
+        void abort(Exception reason) {
+            end(null, reason);
+            if (open != null) {
+                open.reset();
             }
         }
 
-        /** Returns false if the exchange is closed. */
-        private synchronized boolean announce() {
-            if (!reply.isDone()) {
-                posted.sending().run();
-            }
-            return !reply.isDone();
-        }
-
-        private void connect() {
+        void connect() {
             client.request(new RequestOptions()
                             .setServer(SocketAddress.inetSocketAddress(port, listeningOn))
                             .setMethod(HttpMethod.POST)
@@ -179,7 +164,7 @@ final class AppClient {
                             .setPort(port)
                             .setURI(posted.path()))
                     .onSuccess(this::send)
-                    .onFailure(failure -> reply.completeExceptionally(new ConnectException(failure.getMessage())));
+                    .onFailure(failure -> end(null, new ConnectException(failure.getMessage())));
         }
 
         private void send(HttpClientRequest request) {
@@ -193,9 +178,10 @@ final class AppClient {
                     && (!posted.reuse() || !channel.isActive() || System.nanoTime() - idleSince > MAX_IDLE.toNanos())) {
                 request.connection().close();
                 connect();
-            } else if (!announce()) {
+            } else if (ended) {
                 request.connection().close();
             } else {
+                posted.sending().run();
                 write(request, channel);
             }
         }
@@ -214,8 +200,8 @@ final class AppClient {
                     .send(json)
                     .onSuccess(response -> receive(response, channel))
                     // Later, because the failure can arrive from within the write that reveals a reset.
-                    .onFailure(failure -> context.runOnContext(now -> reply.completeExceptionally(
-                            watcher.isUnread() ? new UnreadException() : new IOException(failure.getMessage()))));
+                    .onFailure(failure -> context.runOnContext(now -> end(
+                            null, watcher.isUnread() ? new UnreadException() : new IOException(failure.getMessage()))));
             json = null;
         }
 
@@ -227,19 +213,13 @@ final class AppClient {
                     body.appendBuffer(part);
                 }
             });
-            response.end().onComplete(end -> {
+            response.end().onComplete(read -> {
                 open = null;
                 // Servers such as uvicorn close the connection after an error without saying so.
                 channel.attr(IDLE_SINCE)
                         .set(System.nanoTime() - (response.statusCode() >= 500 ? MAX_IDLE.toNanos() : 0));
-                reply.complete(new Reply(response.statusCode(), response.headers(), body, whole && end.succeeded()));
+                end(new Reply(response.statusCode(), response.headers(), body, whole && read.succeeded()), null);
             });
-        }
-
-        private void abort() {
-            if (open != null) {
-                open.reset();
-            }
         }
     }
 }

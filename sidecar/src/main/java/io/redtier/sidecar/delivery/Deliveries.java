@@ -2,12 +2,14 @@ package io.redtier.sidecar.delivery;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.queue.JobMemory;
+import io.redtier.runtime.thread.DaemonThreads;
 import io.redtier.sidecar.config.ApiConfig;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 
 /** Delivers the jobs of the queues that the pod asks for. Thread-safe. */
 public final class Deliveries {
@@ -26,7 +28,8 @@ public final class Deliveries {
                 app,
                 new DeliveryTimeouts(System::nanoTime),
                 new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE),
-                redtier.traced().tracing());
+                redtier.traced().tracing(),
+                Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
         config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, endpoint)));
     }
 

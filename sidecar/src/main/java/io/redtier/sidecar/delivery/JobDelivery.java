@@ -3,17 +3,17 @@ package io.redtier.sidecar.delivery;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.redtier.runtime.DoNotRetryException;
 import io.redtier.runtime.Job;
-import io.redtier.runtime.JobHandler;
 import io.redtier.runtime.JobReturnedException;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.RetryLaterException;
+import io.redtier.runtime.queue.AsyncJobHandler;
 import io.redtier.runtime.queue.JobTrace;
 import io.redtier.runtime.queue.RunningJob;
 import io.redtier.runtime.queue.WorkerTerminatingException;
+import io.redtier.runtime.thread.Sleep;
 import io.redtier.runtime.trace.Tracing;
 import io.redtier.sidecar.delivery.AppClient.Reply;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Posts each job of one queue to the app, and translates the response. Thread-safe. */
-final class JobDelivery implements JobHandler<RawJson> {
+final class JobDelivery implements AsyncJobHandler<RawJson> {
     private static final Logger LOG = LoggerFactory.getLogger(JobDelivery.class);
     /** The app may get its SIGTERM just before the kubelet's hook tells the sidecar. */
     private static final Duration HOOK_DELAY = Duration.ofMillis(500);
@@ -61,53 +62,88 @@ final class JobDelivery implements JobHandler<RawJson> {
     }
 
     @Override
-    public void handle(Job<? extends RawJson> job) {
-        try {
-            deliver(job);
-        } catch (InterruptedException e) {
-            throw new WorkerTerminatingException("the sidecar stopped");
-        }
-    }
-
-    private void deliver(Job<? extends RawJson> job) throws InterruptedException {
+    public CompletableFuture<Void> start(Job<? extends RawJson> job) {
         if (app.isStopping()) {
             throw returned("the app is stopping");
         }
-        RunningDelivery delivery = new RunningDelivery(job, endpoint.timeouts());
-        running.put(job.id(), delivery);
-        try {
-            accept(job, post(job, delivery));
-        } catch (TimeoutException e) {
-            throw failed(e.getMessage());
-        } catch (ConnectException e) {
-            app.noteListening(false);
-            throw returned("the app does not accept connections");
-        } catch (IOException e) {
-            app.noteRestart();
-            boolean unread = e instanceof AppClient.UnreadException;
-            // Checked twice, because a process closes its sockets one after another, and may be restarted quickly.
-            boolean exited = unread && hasClosedItsPort();
-            Thread.sleep(exited ? 0 : HOOK_DELAY.toMillis());
-            if (exited || (unread && hasClosedItsPort())) {
-                throw returned("the app exited before it read the job");
+        Attempt attempt = new Attempt(job);
+        running.put(job.id(), attempt.delivery);
+        var unused = attempt.outcome.whenComplete((done, failure) -> {
+            running.remove(job.id(), attempt.delivery);
+            if (failure != null) {
+                client.runOnEventLoop(attempt.delivery::abort);
             }
-            throw failed("the connection to the app broke before its response: " + e.getMessage());
-        } finally {
-            running.remove(job.id(), delivery);
+        });
+        client.runOnEventLoop(() -> attempt.post(true));
+        return attempt.outcome;
+    }
+
+    /** One attempt of a job. It stays on the event loop unless it fails. */
+    private final class Attempt {
+        private final Job<? extends RawJson> job;
+        private final JobTrace trace;
+        private final RunningDelivery delivery;
+        private final CompletableFuture<Void> outcome = new CompletableFuture<>();
+
+        Attempt(Job<? extends RawJson> job) {
+            this.job = job;
+            this.trace = trace(((RunningJob) job).trace());
+            this.delivery = new RunningDelivery(job, endpoint);
+        }
+
+        void post(boolean first) {
+            guarded(() -> delivery.post(
+                    new AppClient.Request(path, trace, first, delivery::noteSending),
+                    envelope(job),
+                    (reply, failure) -> guarded(() -> ended(reply, failure, first))));
+        }
+
+        private void ended(Reply reply, Exception failure, boolean first) {
+            if (reply != null && reply.status() != 503) {
+                app.noteStarted();
+            }
+            if (reply != null && reply.status() / 100 == 2) {
+                accept(job, reply);
+                outcome.complete(null);
+            } else if (first && failure instanceof AppClient.UnreadException) {
+                // The app has not read the job, so the job is sent once more, on a new connection.
+                post(false);
+            } else {
+                endpoint.blocking()
+                        .execute(() -> guarded(() ->
+                                outcome.completeExceptionally(reply == null ? unanswered(failure) : rejection(reply))));
+            }
+        }
+
+        /** Runs a step unless the attempt has ended. An error, such as a lack of memory, fails the attempt. */
+        private void guarded(Runnable step) {
+            try {
+                if (!outcome.isDone()) {
+                    step.run();
+                }
+            } catch (RuntimeException | Error e) {
+                outcome.completeExceptionally(e);
+            }
         }
     }
 
-    /** Sends a job that the app has not read once more, on a new connection. */
-    private Reply post(Job<? extends RawJson> job, RunningDelivery delivery)
-            throws IOException, InterruptedException, TimeoutException {
-        JobTrace trace = trace(((RunningJob) job).trace());
-        try {
-            return delivery.await(
-                    client.post(new AppClient.Request(path, trace, true, delivery::noteSending), envelope(job)));
-        } catch (AppClient.UnreadException e) {
-            return delivery.await(
-                    client.post(new AppClient.Request(path, trace, false, delivery::noteSending), envelope(job)));
+    /** Returns what a delivery without a response means for its job. Blocks. */
+    private RuntimeException unanswered(Exception failure) {
+        if (failure instanceof TimeoutException) {
+            return failed(failure.getMessage());
         }
+        if (failure instanceof ConnectException) {
+            app.noteListening(false);
+            return returned("the app does not accept connections");
+        }
+        app.noteRestart();
+        boolean unread = failure instanceof AppClient.UnreadException;
+        // Checked twice, because a process closes its sockets one after another, and may be restarted quickly.
+        boolean exited = unread && hasClosedItsPort();
+        Sleep.forMillis(exited ? 0 : HOOK_DELAY.toMillis());
+        return exited || (unread && hasClosedItsPort())
+                ? returned("the app exited before it read the job")
+                : failed("the connection to the app broke before its response: " + failure.getMessage());
     }
 
     /** With tracing, the parent is the span of the job's attempt, which is current on this thread. */
@@ -138,18 +174,13 @@ final class JobDelivery implements JobHandler<RawJson> {
     }
 
     private void accept(Job<?> job, Reply reply) {
-        if (reply.status() != 503) {
-            app.noteStarted();
-        }
-        if (reply.status() / 100 != 2) {
-            throw rejection(reply);
-        }
         String type = Objects.requireNonNullElse(reply.headers().get("Content-Type"), "");
         if ((reply.body().length() > 0 || !reply.whole()) && JSON.matcher(type).matches()) {
             setResult(job, reply);
         }
     }
 
+    /** Returns what an error status means for its job. Blocks. */
     private RuntimeException rejection(Reply reply) {
         String excerpt = reply.body().getString(0, Math.min(reply.body().length(), EXCERPT_BYTES));
         String reason = ("the app answered POST " + path + " with " + reply.status() + " " + excerpt)

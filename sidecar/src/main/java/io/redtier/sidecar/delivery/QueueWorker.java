@@ -128,8 +128,8 @@ final class QueueWorker {
 
     private void startWorkers() {
         if (workers == null) {
-            JobIntake intake = new JobIntake(() -> open && !app.isStopping(), endpoint.memory(), true);
-            workers = ((StreamQueue<RawJson>) redtier.queue(name, RawJson.class)).work(delivery, intake);
+            JobIntake intake = new JobIntake(() -> open && !app.isStopping(), endpoint.memory());
+            workers = ((StreamQueue<RawJson>) redtier.queue(name, RawJson.class)).workAsync(delivery, intake);
         }
     }
 
