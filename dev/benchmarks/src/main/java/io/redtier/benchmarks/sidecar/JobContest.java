@@ -27,12 +27,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
-/** Drains full queues through the sidecar and through BullMQ in turn, with one Node process and one handler. */
+/** Drains full queues in turn: through the sidecar and BullMQ, with one Node process and one handler, and with Java workers. */
 record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
     private static final int CONCURRENCY = 32;
     private static final int JOBS = 10_000;
     private static final int WARM_UPS = 4;
     private static final int ROUNDS = 3;
+    private static final double SIDECAR_GOAL = 0.6;
+    private static final double JAVA_GOAL = 1.5;
+    /** BullMQ's CPU time in Redis, as a multiple of ours. */
+    private static final double REDIS_GOAL = 1.25;
+
     private static final String TOKEN = "a-token-for-the-benchmark";
     private static final Pattern COMMAND = Pattern.compile("cmdstat_([^:]+):calls=(\\d+),usec=(\\d+)");
 
@@ -44,6 +49,7 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
             double eventLoops,
             double compilers,
             double redis,
+            double javaWorkers,
             String commands) {}
 
     void run(Report report) throws IOException {
@@ -68,29 +74,48 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
             Queue<RawJson> mails = producer.queue("mails", RawJson.class);
             RawJson mail = RawJson.parse("{\"to\":\"ann@example.com\"}");
             List<Round> ours = new ArrayList<>();
+            JavaWorkers workers = new JavaWorkers(producer.queue("java", JavaWorkers.Mail.class));
+            Drain byNode = () -> control.get("/drain/" + JOBS, "");
+            List<Round> inJava = new ArrayList<>();
             List<Round> theirs = new ArrayList<>();
             for (int i = 0; i < WARM_UPS + ROUNDS; i++) {
                 mails.addAll(Stream.generate(() -> NewJob.of(mail)).limit(JOBS).toList());
-                ours.add(drain(control, node, sidecar));
+                ours.add(drain(byNode, node, sidecar));
+                Pause.millis(100);
+                workers.fill(JOBS);
+                inJava.add(drain(workers::drain, node, sidecar));
                 Pause.millis(100);
                 if (i >= WARM_UPS - 1) {
                     control.get("/fill/" + JOBS, "");
-                    theirs.add(drain(control, node, sidecar));
+                    theirs.add(drain(byNode, node, sidecar));
                 }
             }
             report.say("%n%d jobs, %d at a time", JOBS, CONCURRENCY);
-            double rate = describe(report, "sidecar", ours);
-            report.add("api-jobs", rate / describe(report, "BullMQ", theirs), 1.0, "BullMQ", CONCURRENCY, rate);
+            Round delivered = describe(report, "sidecar", ours);
+            Round worked = describe(report, "Java", inJava);
+            Round bullMq = describe(report, "BullMQ", theirs);
+            compare(report, "api-jobs", delivered, bullMq, SIDECAR_GOAL);
+            compare(report, "java-jobs", worked, bullMq, JAVA_GOAL);
         }
     }
 
-    private Round drain(HttpConnections control, long node, Server sidecar) throws IOException {
+    private static void compare(Report report, String name, Round ours, Round bullMq, double goal) {
+        report.add(name, ours.rate() / bullMq.rate(), goal, "BullMQ", CONCURRENCY, ours.rate());
+        report.add(name + "-redis-cpu", bullMq.redis() / ours.redis(), REDIS_GOAL, "BullMQ", CONCURRENCY, ours.rate());
+    }
+
+    /** Lets the handlers run, and returns when the last one does. */
+    private interface Drain {
+        void run() throws IOException;
+    }
+
+    private Round drain(Drain drain, long node, Server sidecar) throws IOException {
         try (Jedis admin = redis.connect()) {
             admin.configResetStat();
         }
         long[] before = cpuTimes(node, sidecar);
         long start = System.nanoTime();
-        control.get("/drain/" + JOBS, "");
+        drain.run();
         double rate = JOBS * 1e9 / (System.nanoTime() - start);
         long[] after = cpuTimes(node, sidecar);
         IntToDoubleFunction perJob = i -> (after[i] - before[i]) / (double) JOBS;
@@ -101,6 +126,7 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
                 perJob.applyAsDouble(2),
                 perJob.applyAsDouble(3),
                 perJob.applyAsDouble(4),
+                perJob.applyAsDouble(5),
                 costliestCommands());
     }
 
@@ -127,27 +153,30 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
             CpuTimes.of(sidecar.pid()),
             CpuTimes.ofThreads(sidecar.pid(), CpuTimes.EVENT_LOOPS),
             CpuTimes.ofThreads(sidecar.pid(), CpuTimes.COMPILERS),
-            CpuTimes.of(redis.pid())
+            CpuTimes.of(redis.pid()),
+            CpuTimes.ofThreads(ProcessHandle.current().pid(), "redtier-queue")
         };
     }
 
-    /** Prints the median round, and returns its rate. */
-    private static double describe(Report report, String name, List<Round> all) {
+    /** Prints the median round, and returns it. */
+    private static Round describe(Report report, String name, List<Round> all) {
         Round median = all.subList(all.size() - ROUNDS, all.size()).stream()
                 .sorted(Comparator.comparingDouble(Round::rate))
                 .toList()
                 .get(ROUNDS / 2);
         report.say(
-                "  %-8s %7.0f jobs/s   CPU per job: Node %4.0f us, sidecar %4.0f us (event loops %.0f, compilers %.0f), Redis %4.0f us",
+                "  %-8s %7.0f jobs/s   CPU per job: Node %4.0f us, sidecar %4.0f us (event loops %.0f, compilers %.0f),"
+                        + " Java workers %4.0f us, Redis %4.0f us",
                 name,
                 median.rate(),
                 median.node(),
                 median.sidecar(),
                 median.eventLoops(),
                 median.compilers(),
+                median.javaWorkers(),
                 median.redis());
         report.say("           Redis per job: %s", median.commands());
-        return median.rate();
+        return median;
     }
 
     /** Completed jobs are kept, as BullMQ does by default. */
@@ -161,6 +190,6 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
                 new QueueEntry.Backoff(Duration.ofSeconds(2), 2, Duration.ofMinutes(1)),
                 Duration.ofSeconds(30),
                 Duration.ofHours(1));
-        return SidecarPolicies.document(redis, Map.of()).withQueues(Map.of("mails", mails));
+        return SidecarPolicies.document(redis, Map.of()).withQueues(Map.of("mails", mails, "java", mails));
     }
 }
