@@ -182,16 +182,21 @@ record CacheSnapshot<T>(
      */
     Decoded<T> decode(CacheStore store, List<byte[]> parts) {
         try {
-            Decoded<T> decoded = TaggedFormat.decode(codec, parts);
-            if (decoded != null && decoded.value() instanceof CacheSteps.Marker && tagging.isEnabled()) {
-                return decoded.metadata().generation() < generations.current() ? null : decoded;
-            }
-            return decoded != null && accepts(store, decoded.metadata()) ? decoded : null;
+            return decodeOrFail(store, parts);
         } catch (IOException e) {
             LOG.warn("cache \"{}\" discards a stored value: {}", name, e.getMessage());
             store.invalidate();
             return null;
         }
+    }
+
+    /** As {@link #decode}, but fails for an unreadable entry, and so never calls Redis. */
+    Decoded<T> decodeOrFail(CacheStore store, List<byte[]> parts) throws IOException {
+        Decoded<T> decoded = TaggedFormat.decode(codec, parts);
+        if (decoded != null && decoded.value() instanceof CacheSteps.Marker && tagging.isEnabled()) {
+            return decoded.metadata().generation() < generations.current() ? null : decoded;
+        }
+        return decoded != null && accepts(store, decoded.metadata()) ? decoded : null;
     }
 
     /** Returns whether an entry in Redis is valid. In a cache with tags, an entry whose tags are unknown is not. */

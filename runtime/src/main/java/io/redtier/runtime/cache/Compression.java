@@ -30,7 +30,12 @@ final class Compression {
 
     /** Returns whether a stored value is compressed. */
     static boolean isPacked(byte[] stored) {
-        return stored.length > 0 && stored[0] == GZIP;
+        return isPacked(stored, 0);
+    }
+
+    /** Returns whether the value that is stored from {@code start} on is compressed. */
+    static boolean isPacked(byte[] stored, int start) {
+        return start < stored.length && stored[start] == GZIP;
     }
 
     /** What was packed and stored from {@code start} on. */
@@ -40,7 +45,7 @@ final class Compression {
 
     /** As {@link #unpack(byte[], int)}, and fails if decompression gives more than {@code maxBytes}. */
     static byte[] unpack(byte[] stored, int start, int maxBytes) throws IOException {
-        if (start < stored.length && stored[start] == GZIP) {
+        if (isPacked(stored, start)) {
             try (GZIPInputStream gzip =
                     new GZIPInputStream(new ByteArrayInputStream(stored, start, stored.length - start))) {
                 byte[] plain = gzip.readNBytes(Math.max(0, maxBytes));

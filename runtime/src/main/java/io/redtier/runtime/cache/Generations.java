@@ -192,7 +192,8 @@ final class Generations {
                 null);
     }
 
-    private boolean isAged() {
+    /** Returns whether the local copy is too old for a read. */
+    boolean isAged() {
         long checked = checkedAt;
         return checked - doubtedAt < 0 || System.nanoTime() - checked >= MAX_AGE.toNanos();
     }

@@ -18,6 +18,7 @@ import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
+import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /** Offers a cache in single steps, by the policy document in force at each call. */
 public final class PolicySteps<T> implements CacheSteps<T> {
@@ -75,6 +77,22 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                 ? Collections.nCopies(keys.size(), new Read<>(null, true))
                 : new BatchRead<>(snapshot, keys, longest)
                         .run(latest ? ReadFrom.Primary : snapshot.policy().readFrom());
+    }
+
+    /**
+     * Reads one key from Redis as {@link #findAll} does, without blocking the event loop. Does not look into the near cache.
+     *
+     * @param then receives the result later, or null if {@link #findAll} has to read the key
+     * @return false if {@link #findAll} has to read the key; {@code then} is not called in that case
+     */
+    public boolean findOnLoop(LoopCalls redis, String key, int longest, boolean latest, Consumer<Read<T>> then) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        return snapshot != null
+                && new LoopRead<>(snapshot, key, longest)
+                        .start(
+                                redis,
+                                latest ? ReadFrom.Primary : snapshot.policy().readFrom(),
+                                then);
     }
 
     @Override

@@ -80,7 +80,7 @@ final class Batch {
     }
 
     /** Calls that cannot be merged keep their order, and so do those that can. */
-    private List<Part> parts() {
+    List<Part> parts() {
         List<Part> parts = new ArrayList<>(calls.size());
         Map<Kind, List<QueuedCall>> alike = new LinkedHashMap<>();
         Kind last = null;
@@ -149,7 +149,7 @@ final class Batch {
      *
      * @param merged how the calls became one; null if there is only one
      */
-    private record Part(CommandObject<?> command, ScriptMerge.Merged merged, List<QueuedCall> calls) {
+    record Part(CommandObject<?> command, ScriptMerge.Merged merged, List<QueuedCall> calls) {
         static Part of(QueuedCall call) {
             return new Part(call.command(), null, List.of(call));
         }

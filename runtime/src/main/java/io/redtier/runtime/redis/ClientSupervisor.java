@@ -91,6 +91,11 @@ final class ClientSupervisor implements AutoCloseable {
         return client != null;
     }
 
+    /** Returns whether there is a client, and no attempt to replace it is due or has failed. */
+    boolean isTrusted() {
+        return client != null && !suspected && outage == null;
+    }
+
     String lastError() {
         return lastError;
     }

@@ -2,11 +2,18 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.tls.NodeSocketFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -173,13 +180,43 @@ final class Clients {
     @SuppressWarnings("deprecation") // SslOptions compares certificates with the address alone
     private static DefaultJedisClientConfig.Builder secured(
             DefaultJedisClientConfig.Builder config, ClusterEntry cluster, Binding binding) {
+        return config.ssl(true).sslSocketFactory(tls(cluster, binding)).sslParameters(NodeSocketFactory.verification());
+    }
+
+    private static NodeSocketFactory tls(ClusterEntry cluster, Binding binding) {
         String endpoint = addresses(cluster).iterator().next().getHost();
-        return config.ssl(true)
-                .sslSocketFactory(
-                        binding.authorities() == null
-                                ? NodeSocketFactory.withPublicCas(endpoint)
-                                : new NodeSocketFactory(binding::authorities, binding::identity, endpoint))
-                .sslParameters(NodeSocketFactory.verification());
+        return binding.authorities() == null
+                ? NodeSocketFactory.withPublicCas(endpoint)
+                : new NodeSocketFactory(binding::authorities, binding::identity, endpoint);
+    }
+
+    /**
+     * What a {@link LoopConnection} needs to connect to a node.
+     *
+     * @param tls       null without TLS
+     * @param handshake the first commands; the connection is usable unless one fails that does not start with CLIENT
+     */
+    record Endpoint(InetSocketAddress address, SSLEngine tls, List<List<String>> handshake) {}
+
+    /** Resolves the address of a node, and reads the current credentials and certificates. */
+    static Endpoint endpoint(ClusterEntry cluster, ConnectionSettings settings, HostAndPort node) throws IOException {
+        Binding binding = new Binding(settings, cluster.bindingPath());
+        RedisCredentials credentials = binding.forRedis();
+        List<List<String>> handshake = new ArrayList<>();
+        if (credentials.getPassword() != null) {
+            String password = new String(credentials.getPassword());
+            String user = credentials.getUser();
+            handshake.add(user == null ? List.of("AUTH", password) : List.of("AUTH", user, password));
+        }
+        handshake.add(List.of("CLIENT", "SETNAME", "redtier-event-loop"));
+        handshake.add(List.of("PING"));
+        // Redis may listen on only some addresses of a name, so the next attempt must be able to choose another.
+        InetAddress[] addresses = InetAddress.getAllByName(node.getHost());
+        InetAddress address = addresses[ThreadLocalRandom.current().nextInt(addresses.length)];
+        return new Endpoint(
+                new InetSocketAddress(address, node.getPort()),
+                cluster.tls() ? tls(cluster, binding).createEngine(node.getHost(), node.getPort()) : null,
+                handshake);
     }
 
     private static ConnectionPoolConfig pool(ConnectionSettings settings) {

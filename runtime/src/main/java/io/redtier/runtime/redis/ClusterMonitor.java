@@ -1,8 +1,6 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.thread.DaemonThreads;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -52,7 +50,8 @@ final class ClusterMonitor implements AutoCloseable {
     }
 
     void start() {
-        nodes.setPrimaries(slotOwners());
+        nodes.setOwners(slotOwners());
+        nodes.monitorWith(this::refreshSoon);
         Future<?> unused = worker.scheduleWithFixedDelay(this::check, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
         // The previous client may have left failed nodes.
         refreshWhileNeeded();
@@ -78,10 +77,10 @@ final class ClusterMonitor implements AutoCloseable {
         refreshing.set(false);
         try {
             cluster.renewSlotCache();
-            List<HostAndPort> owners = slotOwners();
+            HostAndPort[] owners = slotOwners();
             // A closed client has no slots, and its successor uses the same ClusterNodes.
             if (!worker.isShutdown()) {
-                onRefresh.accept(nodes.setPrimaries(owners));
+                onRefresh.accept(nodes.setOwners(owners));
             }
         } catch (RuntimeException | Error e) {
             // The next failed call tries again.
@@ -92,12 +91,10 @@ final class ClusterMonitor implements AutoCloseable {
     }
 
     /** Jedis does not update its own list of primaries after a failover. */
-    private List<HostAndPort> slotOwners() {
+    private HostAndPort[] slotOwners() {
         return IntStream.range(0, Protocol.CLUSTER_HASHSLOTS)
                 .mapToObj(cluster::getNode)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
+                .toArray(HostAndPort[]::new);
     }
 
     private void probe(String node) {

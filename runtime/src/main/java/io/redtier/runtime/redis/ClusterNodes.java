@@ -1,8 +1,10 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.UnusableNode;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,6 +24,11 @@ final class ClusterNodes {
 
     private volatile List<HostAndPort> primaries = List.of();
 
+    /** The owner of each slot, or null. Empty before the first client. Never modified. */
+    private volatile HostAndPort[] owners = {};
+
+    private volatile Runnable refreshSoon = () -> {};
+
     /** @param confirmed whether a probe has failed too; a single failure is often just a closed connection */
     private record Suspicion(String reason, boolean confirmed) {}
 
@@ -30,8 +37,16 @@ final class ClusterNodes {
         return known != null ? known : breakers.computeIfAbsent(node, Breaker::new);
     }
 
-    /** Sets the nodes that serve slots, and forgets the others. Returns their names. */
-    Set<String> setPrimaries(List<HostAndPort> current) {
+    /** Sets what refreshes the slot map and probes the failed nodes. */
+    void monitorWith(Runnable refresh) {
+        refreshSoon = refresh;
+    }
+
+    /** Sets the owner of each slot, and forgets the other nodes. Returns the names of the owners. */
+    Set<String> setOwners(HostAndPort[] bySlot) {
+        List<HostAndPort> current =
+                Arrays.stream(bySlot).filter(Objects::nonNull).distinct().toList();
+        owners = bySlot;
         primaries = current;
         Set<String> names = current.stream().map(HostAndPort::toString).collect(Collectors.toSet());
         breakers.keySet().retainAll(names);
@@ -41,6 +56,18 @@ final class ClusterNodes {
 
     List<HostAndPort> primaries() {
         return primaries;
+    }
+
+    /** Returns the owner of a slot, or null if there is none, or if it has failed a call and not recovered yet. */
+    HostAndPort healthyOwner(int slot) {
+        HostAndPort[] bySlot = owners;
+        HostAndPort owner = slot < bySlot.length ? bySlot[slot] : null;
+        if (owner == null) {
+            return null;
+        }
+        String name = owner.toString();
+        Breaker breaker = breakers.get(name);
+        return suspects.containsKey(name) || (breaker != null && !breaker.isClosed()) ? null : owner;
     }
 
     boolean isUsablePrimary(HostAndPort node) {
@@ -54,6 +81,13 @@ final class ClusterNodes {
         return usable.isEmpty() || usable.contains(preferred)
                 ? preferred
                 : usable.get(ThreadLocalRandom.current().nextInt(usable.size()));
+    }
+
+    /** Records the failure of a call that has not used the {@link ClusterExecutor}, and has the node probed. */
+    void externalCallFailed(String node, long started, Throwable cause) {
+        breaker(node).failed(started, cause);
+        callFailed(node, cause);
+        refreshSoon.run();
     }
 
     void callFailed(String node, Throwable cause) {

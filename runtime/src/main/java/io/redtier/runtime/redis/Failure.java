@@ -24,6 +24,9 @@ enum Failure {
 
     private static final List<String> PASSING = List.of("NOREPLICAS", "MISCONF", "TRYAGAIN", "BUSY Redis");
 
+    private static final List<String> BEFORE_EXECUTION =
+            List.of("NOSCRIPT", "MOVED ", "ASK ", "TRYAGAIN", "CLUSTERDOWN");
+
     /** Whether the server is healthy. */
     boolean isAnswer() {
         return this == ANSWERED || this == NOT_NOW;
@@ -32,6 +35,11 @@ enum Failure {
     /** Returns whether the node itself has rejected a command. The error of a script may follow its writes. */
     static boolean isNodeUnusable(JedisDataException e) {
         return UNUSABLE.stream().anyMatch(String.valueOf(e.getMessage())::startsWith);
+    }
+
+    /** Returns whether a node has not run a command because it lacks the script, or does not serve the slot now. */
+    static boolean isRejectedBeforeExecution(JedisDataException e) {
+        return BEFORE_EXECUTION.stream().anyMatch(String.valueOf(e.getMessage())::startsWith);
     }
 
     /** Returns the {@link UnusableNode#reason} for the failure of a call or of an attempt to connect. */

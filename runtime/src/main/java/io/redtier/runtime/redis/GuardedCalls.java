@@ -76,9 +76,24 @@ final class GuardedCalls {
             breaker.abstained();
             return unavailable("the call was aborted by an interrupt or an error in its thread", e);
         }
-        breaker.failed(started, e);
-        supervisor.suspect(e);
+        connectionFailed(started, e);
         return unavailable(e.getMessage(), e);
+    }
+
+    /** Returns whether calls are permitted, and no failure has cast doubt on the client. */
+    boolean isHealthy() {
+        return breaker.isClosed() && supervisor.isTrusted();
+    }
+
+    /** Records the success of a call that was made while {@link #isHealthy}. */
+    void succeeded(long started) {
+        breaker.succeeded(started);
+    }
+
+    /** Records a failure, and starts to reconnect. Does not block. */
+    void connectionFailed(long started, RuntimeException cause) {
+        breaker.failed(started, cause);
+        supervisor.suspect(cause);
     }
 
     private <T> T attempt(Function<UnifiedJedis, T> command, boolean safe, long started) {

@@ -50,18 +50,8 @@ public final class PipelinedCalls {
      */
     public static List<Object> readStarts(RedisConnection redis, ReadFrom from, List<String> keys, int longest) {
         List<CommandObject<Object>> reads = new ArrayList<>(keys.size());
-        Rawable end = RawableFactory.from(longest - 1);
         for (String key : keys) {
-            CommandArguments arguments = new CommandArguments(Command.GETRANGE);
-            byte[] name = key.getBytes(StandardCharsets.UTF_8);
-            // Only a Redis Cluster needs the slot of the key, whose computation costs as much as all the rest.
-            if (redis.isClustered()) {
-                arguments.key(name);
-            } else {
-                arguments.add(name);
-            }
-            arguments.add(START).add(end);
-            reads.add(new CommandObject<>(arguments, BuilderFactory.RAW_OBJECT));
+            reads.add(readStart(key, longest, redis.isClustered()));
         }
         BulkCall bulk = new BulkCall(reads);
         try {
@@ -77,19 +67,32 @@ public final class PipelinedCalls {
         }
     }
 
+    /** @param routed whether Jedis needs the slot of the key, whose computation costs as much as all the rest */
+    static CommandObject<Object> readStart(String key, int longest, boolean routed) {
+        CommandArguments arguments = new CommandArguments(Command.GETRANGE);
+        byte[] name = key.getBytes(StandardCharsets.UTF_8);
+        if (routed) {
+            arguments.key(name);
+        } else {
+            arguments.add(name);
+        }
+        arguments.add(START).add(RawableFactory.from(longest - 1));
+        return new CommandObject<>(arguments, BuilderFactory.RAW_OBJECT);
+    }
+
     /** How many bytes a String has; 0: there is none. */
     public static long length(RedisConnection redis, String key) {
         return redis.call(client -> client.strlen(key.getBytes(StandardCharsets.UTF_8)), Repeat.SAFE);
     }
 
-    private static Object string(Object reply) {
+    static Object string(Object reply) {
         if (reply instanceof RedisUnavailableException e) {
             // Other types count as absent.
             boolean otherType = e.getCause() != null
                     && String.valueOf(e.getCause().getMessage()).startsWith("WRONGTYPE");
             return otherType ? null : e;
         }
-        return ((byte[]) reply).length == 0 ? null : reply;
+        return reply instanceof byte[] bytes && bytes.length == 0 ? null : reply;
     }
 
     /** Converts errors to those of single calls. */

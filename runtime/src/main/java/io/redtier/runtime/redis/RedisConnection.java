@@ -46,6 +46,7 @@ public final class RedisConnection implements AutoCloseable {
     private final Breaker breaker;
     private final ClientSupervisor supervisor;
     private final GuardedCalls calls;
+    private final LoopRoutes loopRoutes;
     private final Replicas replicas;
     private final Subscriptions subscriptions = new Subscriptions();
     private volatile Primaries primaries;
@@ -78,6 +79,7 @@ public final class RedisConnection implements AutoCloseable {
                 // Otherwise near caches would miss invalidations on a node that has failed or was replaced.
                 () -> subscriptions.disconnect(node -> !primaries.usable().test(node)));
         this.calls = new GuardedCalls(cluster, settings, meters, breaker, supervisor);
+        this.loopRoutes = new LoopRoutes(entry, settings, () -> closed ? null : primaries, nodes, calls);
         for (CallQueue.Kind kind : CallQueue.Kind.values()) {
             queues.put(kind, new CallQueue(this, kind, settings.commandTimeout()));
         }
@@ -86,6 +88,10 @@ public final class RedisConnection implements AutoCloseable {
     /** Calls whose callers hold no thread. */
     CallQueue queue(CallQueue.Kind kind) {
         return queues.get(kind);
+    }
+
+    LoopRoutes loopRoutes() {
+        return loopRoutes;
     }
 
     /** How long {@link Repeat#PATIENT} calls are tried again. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -30,7 +32,7 @@ public final class NodeSocketFactory extends SSLSocketFactory {
     private volatile Trust last;
 
     /** What was made of some certificates. */
-    private record Trust(String authorities, String identity, SSLSocketFactory sockets) {}
+    private record Trust(String authorities, String identity, SSLContext context) {}
 
     /** For a client that shows no certificate of its own. */
     public NodeSocketFactory(Supplier<String> authorities, String host) {
@@ -75,7 +77,21 @@ public final class NodeSocketFactory extends SSLSocketFactory {
 
     @Override
     public Socket createSocket(Socket connected, String address, int port, boolean autoClose) throws IOException {
-        SSLSocket socket = (SSLSocket) trusting().createSocket(connected, publicCas ? address : host, port, autoClose);
+        SSLSocket socket = (SSLSocket)
+                trusting().getSocketFactory().createSocket(connected, publicCas ? address : host, port, autoClose);
+        socket.setSSLParameters(parameters(address));
+        return socket;
+    }
+
+    /** Returns the client's side of a non-blocking connection, which verifies the node as a socket does. */
+    public SSLEngine createEngine(String address, int port) throws IOException {
+        SSLEngine engine = trusting().createSSLEngine(publicCas ? address : host, port);
+        engine.setUseClientMode(true);
+        engine.setSSLParameters(parameters(address));
+        return engine;
+    }
+
+    private SSLParameters parameters(String address) {
         SSLParameters parameters = verification();
         if (publicCas
                 && IP_ADDRESS.matcher(address).matches()
@@ -83,8 +99,7 @@ public final class NodeSocketFactory extends SSLSocketFactory {
             // Java compares the certificate with the server name (SNI) first, and then with the address.
             parameters.setServerNames(List.of(new SNIHostName(host)));
         }
-        socket.setSSLParameters(parameters);
-        return socket;
+        return parameters;
     }
 
     @Override
@@ -120,17 +135,16 @@ public final class NodeSocketFactory extends SSLSocketFactory {
         return ((SSLSocketFactory) SSLSocketFactory.getDefault()).getSupportedCipherSuites();
     }
 
-    private SSLSocketFactory trusting() throws IOException {
+    private SSLContext trusting() throws IOException {
         String now = authorities.get();
         String own = identity.get();
         Trust trust = last;
         if (trust == null
                 || !trust.authorities().equals(now)
                 || !trust.identity().equals(own)) {
-            trust = new Trust(
-                    now, own, (publicCas ? PemContext.withPublicCas() : PemContext.of(now, own)).getSocketFactory());
+            trust = new Trust(now, own, publicCas ? PemContext.withPublicCas() : PemContext.of(now, own));
             last = trust;
         }
-        return trust.sockets();
+        return trust.context();
     }
 }

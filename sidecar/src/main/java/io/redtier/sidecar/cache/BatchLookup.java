@@ -91,7 +91,7 @@ record BatchLookup(PathVersions pathVersions, Function<CacheRequest, CacheMatch>
         return reads;
     }
 
-    private static CacheMatch match(CacheMatch candidate, Read<ResponseCacheEntry> read, String pathVersion) {
+    static CacheMatch match(CacheMatch candidate, Read<ResponseCacheEntry> read, String pathVersion) {
         boolean elsewhere = read.found() != null && !(read.found().value() instanceof CachedResponse);
         return pathVersion == null || !read.complete() || elsewhere
                 ? null

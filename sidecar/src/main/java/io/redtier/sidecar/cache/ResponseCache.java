@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CacheAction;
 import io.redtier.httprules.request.Requests;
+import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.BatchedHandler;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Caches responses of the app in the caches of the policy document. Event loops share it, and worker threads wait for
@@ -36,6 +38,7 @@ public final class ResponseCache {
      * The handler of one event loop.
      *
      * @param workers threads that may wait for Redis
+     * @param redis   calls Redis from this event loop
      * @param client  for background revalidation
      * @param app     its address
      * @param forward forwards a request to the app, with an interceptor for this request alone
@@ -44,6 +47,7 @@ public final class ResponseCache {
     public BatchedHandler handler(
             Vertx vertx,
             WorkerExecutor workers,
+            LoopCalls redis,
             HttpClient client,
             AppAddress app,
             BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
@@ -54,7 +58,7 @@ public final class ResponseCache {
                 (request, cache) -> forward.accept(request, withTags(request, cache));
         CacheResponder cacheResponder = new CacheResponder(
                 cacheContext, new BackgroundRevalidation(client, app, cacheContext, cacheRules), toApp, refuse);
-        return new Lookups(cacheRules, cacheContext, toApp, new CachingHandler(cacheContext, cacheResponder));
+        return new Lookups(cacheRules, cacheContext, redis, toApp, new CachingHandler(cacheContext, cacheResponder));
     }
 
     private ProxyInterceptor withTags(HttpServerRequest request, ProxyInterceptor cache) {
@@ -76,10 +80,12 @@ public final class ResponseCache {
         private final BiConsumer<HttpServerRequest, ProxyInterceptor> forward;
         private final CachingHandler cachingHandler;
         private final PathVersionRefresher refresher;
+        private final LoopLookups loopLookups;
 
         Lookups(
                 CacheRules cacheRules,
                 CacheContext cacheContext,
+                LoopCalls redis,
                 BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
                 CachingHandler cachingHandler) {
             this.cacheRules = cacheRules;
@@ -87,6 +93,7 @@ public final class ResponseCache {
             this.forward = forward;
             this.cachingHandler = cachingHandler;
             this.refresher = new PathVersionRefresher(cacheContext);
+            this.loopLookups = new LoopLookups(redis, cacheContext.responseStore());
         }
 
         /**
@@ -110,6 +117,26 @@ public final class ResponseCache {
             }
             CacheMatch inMemory = cacheContext.responseStore().findInMemory(prepared.cacheRequest, refresher);
             return inMemory == null ? null : new Prepared(prepared.cacheRequest, prepared.kind, inMemory);
+        }
+
+        @Override
+        public void prepareOnLoop(HttpServerRequest request, Consumer<Object> then) {
+            Prepared prepared;
+            try {
+                prepared = prepare(request);
+            } catch (RuntimeException e) {
+                // The worker reports the failure.
+                then.accept(null);
+                return;
+            }
+            if (prepared.kind == CacheAction.LOOKUP) {
+                loopLookups.find(
+                        prepared.cacheRequest,
+                        match -> then.accept(new Prepared(prepared.cacheRequest, prepared.kind, match)),
+                        () -> then.accept(null));
+            } else {
+                then.accept(prepared);
+            }
         }
 
         @Override

@@ -172,6 +172,10 @@ public final class ResponseStore {
                 : null;
     }
 
+    PathVersions pathVersions() {
+        return pathVersions;
+    }
+
     /** Reads the versions of paths again before they expire. */
     void refresh(CacheRule cacheRule, List<PathVersions.Known> versions) {
         pathVersions.refresh(cacheRule, versions);

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsHeaders;
@@ -52,6 +53,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private final ConnectionReuse reuse;
     private final RequestSpans spans;
     private HttpServer server;
+    private LoopCalls redis;
 
     public ProxyVerticle(
             SidecarConfig config,
@@ -78,6 +80,7 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     @Override
     public void start(Promise<Void> started) {
+        redis = new LoopCalls(new RedisSockets(context, workers));
         AdmittedRequests admitted = new AdmittedRequests(limiter);
         TicketRefunds refunds = new TicketRefunds(limiter);
         IdleConnections idleConnections = new IdleConnections(UNFINISHED, IDLE);
@@ -105,6 +108,11 @@ public final class ProxyVerticle extends AbstractVerticle {
                 .onComplete(started);
     }
 
+    @Override
+    public void stop() {
+        redis.close();
+    }
+
     /** The chain of a request: rate limits, then the response cache, then the app. The first two may answer it themselves. */
     private Handler<HttpServerRequest> chain(AdmittedRequests admitted, TicketRefunds refunds) {
         AppConnections connections =
@@ -116,13 +124,14 @@ public final class ProxyVerticle extends AbstractVerticle {
         BatchedHandler cache = caching.handler(
                 vertx,
                 workers,
+                redis,
                 // Revalidated responses are stored for all: no bytes of another one may come with them.
                 connections.unpooled(),
                 connections.address(),
                 app::forward,
                 (request, problem) -> corsHeaders.answer(request, problem, true));
         return new RateLimitHandler(
-                vertx, workers, limiter, admitted, refunds, clientAddress, corsHeaders, spans, cache);
+                vertx, workers, redis, limiter, admitted, refunds, clientAddress, corsHeaders, spans, cache);
     }
 
     /** Where clients connect. */

@@ -6,6 +6,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.StartedCheck;
+import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Forwarding;
@@ -26,9 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the rate limits of the policy document and sets the rate-limit headers: forwards what is allowed, after a delay if a
- * limit spreads requests, and rejects the rest. Its methods are called on event loops; decisions are made on worker threads,
- * since they may wait for Redis. Requests without a limit, and those that the limiter decides in memory, stay on the event
- * loop unless their response may be in Redis.
+ * limit spreads requests, and rejects the rest. Most requests stay on the event loop ({@link LoopRequests}). The others go in
+ * batches to worker threads, which may wait for Redis. For one event loop.
  */
 public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RateLimitHandler.class);
@@ -39,6 +39,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private static final long UNTHROTTLED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Vertx vertx;
+    private final LoopCalls redis;
     private final RateLimiter limiter;
     private final AdmittedRequests admitted;
     private final TicketRefunds refunds;
@@ -47,12 +48,14 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private final RequestSpans spans;
     private final BatchedHandler next;
     private final RequestBatcher<PendingRequest, Outcome> requestBatcher;
+    private final LoopRequests loopRequests;
     /** {@link System#nanoTime} when a request was last delayed or rejected. */
     private volatile long lastThrottled = System.nanoTime() - UNTHROTTLED_NANOS;
 
     public RateLimitHandler(
             Vertx vertx,
             WorkerExecutor workers,
+            LoopCalls redis,
             RateLimiter limiter,
             AdmittedRequests admitted,
             TicketRefunds refunds,
@@ -61,8 +64,9 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             RequestSpans spans,
             BatchedHandler next) {
         this.vertx = vertx;
-        this.requestBatcher = new RequestBatcher<>(
-                vertx, workers, this::decide, (pending, outcome) -> apply(pending.request(), outcome));
+        this.requestBatcher = new RequestBatcher<>(vertx, workers, this::decide, this::fromWorker);
+        this.loopRequests = new LoopRequests(redis, next, new LoopExit());
+        this.redis = redis;
         this.limiter = limiter;
         this.admitted = admitted;
         this.refunds = refunds;
@@ -93,6 +97,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         // Nothing of the body is read before it is clear who gets it.
         request.pause();
         requestBatcher.noteArrival();
+        redis.noteArrival();
         StartedCheck check = limiter.startCheck(attributes);
         Decision decision = check.decision().orElse(null);
         if (decision != null && !decision.allowed()) {
@@ -101,12 +106,37 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         }
         Object prepared = next.prepareNow(request);
         if (decision == null || prepared == null) {
-            requestBatcher.send(new PendingRequest(request, check, prepared));
+            loopRequests.start(request, check, prepared, mayLookUpEarly());
         } else if (decision.limits().isEmpty()) {
             next.handle(request, prepared);
         } else {
             apply(request, new Outcome(decision, prepared));
         }
+    }
+
+    private boolean mayLookUpEarly() {
+        return System.nanoTime() - lastThrottled >= UNTHROTTLED_NANOS;
+    }
+
+    private final class LoopExit implements LoopRequests.Exit {
+        @Override
+        public void done(HttpServerRequest request, Decision decision, Object prepared) {
+            if (decision != null && !passes(decision)) {
+                lastThrottled = System.nanoTime();
+            }
+            apply(request, decision == null ? null : new Outcome(decision, prepared));
+        }
+
+        @Override
+        public void toWorker(HttpServerRequest request, StartedCheck check, Object prepared) {
+            requestBatcher.send(new PendingRequest(request, check, prepared));
+        }
+    }
+
+    /** A decision that was made before the batch may hold permits, so it must survive a failure of the batch. */
+    private void fromWorker(PendingRequest pending, Outcome outcome) {
+        Decision earlier = pending.check().decision().orElse(null);
+        apply(pending.request(), outcome == null && earlier != null ? new Outcome(earlier, null) : outcome);
     }
 
     /** @param prepared what the next handler has prepared on the event loop, or null */
@@ -122,7 +152,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             checks.add(pending.get(i).check());
             prepared[i] = pending.get(i).prepared();
         }
-        boolean early = System.nanoTime() - lastThrottled >= UNTHROTTLED_NANOS;
+        boolean early = mayLookUpEarly();
         List<Decision> decisions = limiter.finishChecks(checks, () -> {
             if (early) {
                 prepare(pending, prepared, i -> true);
@@ -164,7 +194,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         }
     }
 
-    private static boolean passes(Decision decision) {
+    static boolean passes(Decision decision) {
         return decision.allowed() && decision.delay().isZero();
     }
 

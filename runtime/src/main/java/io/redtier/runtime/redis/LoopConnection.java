@@ -1,0 +1,279 @@
+package io.redtier.runtime.redis;
+
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.protocol.CommandEncoder;
+import io.redtier.runtime.protocol.ErrorReplyException;
+import io.redtier.runtime.protocol.ReplyDecoder;
+import io.redtier.runtime.redis.Clients.Endpoint;
+import io.redtier.runtime.redis.LoopRoutes.Route;
+import io.redtier.runtime.redis.RoundTrip.Call;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** One pipelined connection of {@link LoopCalls} to a primary. It is opened once. For one event loop. */
+final class LoopConnection implements EventLoop.Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopConnection.class);
+
+    /** Bounds the memory of the replies that are held until their round trip is complete. */
+    private static final int MAX_CALLS = 64;
+
+    private static final int MAX_IN_FLIGHT = 4;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
+
+    /** No call waits for the connection, so a TLS handshake may take its time in a JVM that has just started. */
+    private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Firewalls drop idle connections without telling either side. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The pause before the next connection of the same route, after a connection that has worked. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The same after a connection that could not be opened. */
+    private static final long LONG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private enum State {
+        OPENING,
+        READY,
+        /** Waits for the replies to the calls that were sent, and sends no others. */
+        DRAINING,
+        CLOSED
+    }
+
+    private final EventLoop loop;
+    private final LoopRoutes routes;
+    private final Route route;
+    private final Consumer<LoopConnection> sendSoon;
+    private final Runnable forget;
+    private final ReplyDecoder decoder = new ReplyDecoder(MAX_REPLY_BYTES);
+    private final List<Call> unsent = new ArrayList<>();
+    private final Queue<RoundTrip> inFlight = new ArrayDeque<>();
+
+    /** The names of the commands of the handshake whose replies are missing. */
+    private final Queue<String> handshakeReplies = new ArrayDeque<>();
+
+    private State state = State.OPENING;
+    private EventLoop.Socket socket;
+    private CommandEncoder handshake;
+    private int lastSize;
+    private long lastUse = System.nanoTime();
+
+    /** Whether nothing has arrived since {@link #check} found an overdue round trip. */
+    private boolean silent;
+
+    /** The calls of one command or of a failed connection share their error, which counts once. */
+    private RedisUnavailableException lastFailure;
+
+    /**
+     * @param sendSoon asks for a call of {@link #flush}
+     * @param forget   runs when another connection may be opened for the route
+     */
+    LoopConnection(EventLoop loop, LoopRoutes routes, Route route, Consumer<LoopConnection> sendSoon, Runnable forget) {
+        this.loop = loop;
+        this.routes = routes;
+        this.route = route;
+        this.sendSoon = sendSoon;
+        this.forget = forget;
+    }
+
+    void open() {
+        checkAfter(routes.timeoutNanos());
+        loop.offload(() -> routes.endpoint(route), (endpoint, failure) -> {
+            if (failure != null) {
+                closed(failure);
+            } else if (state == State.OPENING) {
+                handshake = handshake(endpoint);
+                socket = loop.connect(endpoint.address(), endpoint.tls(), this);
+            }
+        });
+    }
+
+    private CommandEncoder handshake(Endpoint endpoint) {
+        CommandEncoder encoder = new CommandEncoder();
+        for (List<String> command : endpoint.handshake()) {
+            encoder.command(command.size());
+            command.forEach(word -> encoder.argument(ScriptValues.bytes(word)));
+            handshakeReplies.add(command.get(0));
+        }
+        return encoder;
+    }
+
+    @Override
+    public void connected() {
+        if (state == State.OPENING) {
+            socket.write(handshake.encoded());
+            handshake = null;
+        }
+    }
+
+    /** Queues a call until {@link #flush}, or returns false if the connection is not ready. */
+    boolean offer(CommandObject<?> command, Consumer<Object> then) {
+        return state == State.READY && unsent.add(new Call(new QueuedCall(command), then));
+    }
+
+    /** Sends the queued calls. While a round trip is in flight, the next one waits until it is half as large. */
+    void flush() {
+        try {
+            while (state == State.READY
+                    && !unsent.isEmpty()
+                    && inFlight.size() < MAX_IN_FLIGHT
+                    && (inFlight.isEmpty() || unsent.size() >= lastSize / 2)) {
+                List<Call> next = unsent.subList(0, Math.min(unsent.size(), MAX_CALLS));
+                RoundTrip trip = new RoundTrip(new ArrayList<>(next), routes.hasSlots());
+                ByteBuffer commands = trip.encode();
+                inFlight.add(trip);
+                lastSize = next.size();
+                lastUse = trip.started();
+                next.clear();
+                socket.write(commands);
+            }
+        } catch (RuntimeException | Error e) {
+            closed(e);
+        }
+    }
+
+    @Override
+    public void received(ByteBuffer bytes) {
+        silent = false;
+        try {
+            while (state != State.CLOSED && bytes.hasRemaining()) {
+                Object reply = decoder.next(bytes);
+                if (reply != ReplyDecoder.INCOMPLETE) {
+                    replied(reply);
+                }
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            // After lost bytes, the following replies would reach the wrong callers.
+            closed(e);
+        }
+        if (state == State.DRAINING) {
+            returnUnsent();
+        } else if (!unsent.isEmpty()) {
+            sendSoon.accept(this);
+        }
+    }
+
+    private void replied(Object reply) throws IOException {
+        if (state == State.OPENING) {
+            // The name of the connection is optional, and a server may deny it.
+            if (!"CLIENT".equals(handshakeReplies.remove()) && reply instanceof ErrorReplyException error) {
+                throw error;
+            }
+            state = handshakeReplies.isEmpty() ? State.READY : State.OPENING;
+            return;
+        }
+        RoundTrip trip = inFlight.peek();
+        if (trip == null) {
+            throw new ProtocolException("Redis sent a reply without a command");
+        }
+        if (trip.add(reply)) {
+            inFlight.remove();
+            trip.complete(this::outcome);
+            if (state == State.READY) {
+                routes.succeeded(route, trip.started());
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Object outcome(JedisException failure) {
+        if (failure instanceof JedisDataException error) {
+            if (Failure.of(error) == Failure.NOT_EXECUTED) {
+                // The node was demoted or denies access. The calls that are handed back report that.
+                state = state == State.READY ? State.DRAINING : state;
+                return LoopCalls.NOT_EXECUTED;
+            }
+            if (Failure.isRejectedBeforeExecution(error)) {
+                return LoopCalls.NOT_EXECUTED;
+            }
+        }
+        if (lastFailure == null || lastFailure.getCause() != failure) {
+            lastFailure = routes.unavailable(failure);
+        }
+        return lastFailure;
+    }
+
+    private void checkAfter(long nanos) {
+        loop.schedule(this::check, Math.min(nanos, CHECK_NANOS));
+    }
+
+    /** Closes a connection that hangs or is no longer needed. One timer serves all round trips. */
+    private void check() {
+        if (state == State.CLOSED) {
+            return;
+        }
+        long now = System.nanoTime();
+        RoundTrip oldest = inFlight.peek();
+        boolean unused = now - lastUse > (state == State.OPENING ? OPEN_NANOS : IDLE_NANOS);
+        if (oldest != null) {
+            checkDeadline(now - oldest.started());
+        } else if (unused || state == State.DRAINING || !routes.isCurrent(route)) {
+            close();
+        } else {
+            checkAfter(routes.timeoutNanos());
+        }
+    }
+
+    private void checkDeadline(long age) {
+        long timeout = routes.timeoutNanos();
+        if (age < timeout) {
+            checkAfter(timeout - age);
+        } else if (!silent) {
+            // The event loop itself may have been paused or busy, while the replies wait in the socket.
+            silent = true;
+            checkAfter(timeout / 10);
+        } else {
+            closed(new SocketTimeoutException("no reply within " + TimeUnit.NANOSECONDS.toMillis(timeout) + " ms"));
+        }
+    }
+
+    void close() {
+        closed(new IllegalStateException("the connection is no longer needed"));
+    }
+
+    @Override
+    public void closed(Throwable cause) {
+        if (state == State.CLOSED) {
+            return;
+        }
+        LOG.debug("closing the connection of an event loop to Redis node {}", route.address(), cause);
+        loop.schedule(forget, state == State.OPENING ? LONG_PAUSE_NANOS : PAUSE_NANOS);
+        state = State.CLOSED;
+        if (socket != null) {
+            socket.close();
+        }
+        JedisConnectionException failure =
+                new JedisConnectionException("node " + route.address() + ": " + cause.getMessage(), cause);
+        for (RoundTrip trip = inFlight.poll(); trip != null; trip = inFlight.poll()) {
+            // Other causes are in this process, and say nothing about Redis.
+            if (cause instanceof IOException) {
+                routes.failed(route, trip.started(), failure);
+            }
+            trip.fail(failure);
+            trip.complete(this::outcome);
+        }
+        returnUnsent();
+    }
+
+    private void returnUnsent() {
+        List<Call> calls = List.copyOf(unsent);
+        unsent.clear();
+        calls.forEach(call -> call.complete(LoopCalls.NOT_EXECUTED));
+    }
+}
