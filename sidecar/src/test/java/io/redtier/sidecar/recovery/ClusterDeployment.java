@@ -22,8 +22,8 @@ final class ClusterDeployment extends Deployment {
 
     private record SlotRange(long first, long last, String primary, boolean replicated) {}
 
-    ClusterDeployment(Path directory) {
-        super(directory);
+    ClusterDeployment(Path directory, boolean tls) {
+        super(directory, tls);
     }
 
     @Override
@@ -62,7 +62,7 @@ final class ClusterDeployment extends Deployment {
 
     @Override
     ClusterEntry entry() {
-        return new ClusterEntry(ClusterEntry.Mode.Cluster, addresses(dataNodes), null, false, "");
+        return new ClusterEntry(ClusterEntry.Mode.Cluster, addresses(dataNodes), null, tls, "");
     }
 
     @Override

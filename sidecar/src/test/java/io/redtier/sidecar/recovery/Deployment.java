@@ -3,6 +3,7 @@ package io.redtier.sidecar.recovery;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.testredis.NodeCertificate;
 import io.redtier.testredis.RestartableRedis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,13 +23,18 @@ class Deployment implements AutoCloseable {
     final List<RestartableRedis> dataNodes = new CopyOnWriteArrayList<>();
     final List<RestartableRedis> sentinels = new CopyOnWriteArrayList<>();
     final Path directory;
+    final boolean tls;
     private final List<RestartableRedis> started = new ArrayList<>();
 
-    Deployment(Path directory) {
+    Deployment(Path directory, boolean tls) {
         this.directory = directory;
+        this.tls = tls;
         write("username", USER);
         setPassword("first");
         mountPassword("first");
+        if (tls) {
+            NodeCertificate.get().writeTo(directory);
+        }
     }
 
     void start() {
@@ -36,7 +42,7 @@ class Deployment implements AutoCloseable {
     }
 
     ClusterEntry entry() {
-        return new ClusterEntry(ClusterEntry.Mode.Standalone, addresses(dataNodes), null, false, "");
+        return new ClusterEntry(ClusterEntry.Mode.Standalone, addresses(dataNodes), null, tls, "");
     }
 
     /** Returns keys that together use every primary, also after slots have moved. */
@@ -94,7 +100,7 @@ class Deployment implements AutoCloseable {
     }
 
     RestartableRedis startProcess(String configuration) {
-        RestartableRedis process = new RestartableRedis(directory, configuration);
+        RestartableRedis process = new RestartableRedis(directory, configuration, tls);
         started.add(process);
         return process;
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * 10 s after Redis is healthy again, every operation works for keys of every Redis node. Threads, connections and
  * memory return to where they were.
  *
- * <p>The system properties are {@code recovery.seed} (the first seed), {@code recovery.seeds} (how many) and
- * {@code recovery.parallel} (how many seeds run concurrently).
+ * <p>The system properties are {@code recovery.seed} (the first seed), {@code recovery.seeds} (how many),
+ * {@code recovery.parallel} (how many seeds run concurrently) and {@code recovery.tls} (true for mutual TLS).
  */
 class RecoveryIT {
     /** This seed has short faults, including a pause of a primary in Cluster mode without a failover. */
@@ -30,6 +30,7 @@ class RecoveryIT {
     private static final long FIRST_SEED = Long.getLong("recovery.seed", QUICK_SEED);
     private static final int SEEDS = Integer.getInteger("recovery.seeds", Tier.isFull() ? 12 : 1);
     private static final int PARALLEL = Integer.getInteger("recovery.parallel", 3);
+    private static final boolean TLS = Boolean.getBoolean("recovery.tls");
 
     /** For the classes that only failures load. */
     private static final long FIXED_HEAP_GROWTH = 2 << 20;
@@ -56,7 +57,7 @@ class RecoveryIT {
         failures.clear();
         List<Scenario> all = LongStream.rangeClosed(first, last)
                 .boxed()
-                .flatMap(seed -> Stream.of(Mode.values()).map(mode -> new Scenario(seed, mode, directory)))
+                .flatMap(seed -> Stream.of(Mode.values()).map(mode -> new Scenario(seed, mode, TLS, directory)))
                 .toList();
         try {
             List<Scenario> started = concurrently(all, Scenario::start);

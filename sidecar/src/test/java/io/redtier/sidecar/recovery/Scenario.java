@@ -29,17 +29,17 @@ final class Scenario {
     private final Deque<AutoCloseable> clients = new ArrayDeque<>();
     private Map<String, Integer> resourcesBefore;
 
-    Scenario(long seed, Mode mode, Path directory) {
+    Scenario(long seed, Mode mode, boolean tls, Path directory) {
         // Random alone starts with similar values for consecutive seeds.
         this.random = new Random(new SplittableRandom(31 * seed + mode.name().hashCode()).nextLong());
         this.faults = Fault.sequence(mode, random);
-        this.name = "seed " + seed + ", " + mode + " " + faults;
+        this.name = "seed " + seed + ", " + mode + (tls ? " with TLS " : " ") + faults;
         this.threads = new ThreadGroup(name);
         Path own = directory.resolve(seed + "-" + mode);
         this.redis = switch (mode) {
-            case Standalone -> new Deployment(own);
-            case Sentinel -> new SentinelDeployment(own);
-            case Cluster -> new ClusterDeployment(own);
+            case Standalone -> new Deployment(own, tls);
+            case Sentinel -> new SentinelDeployment(own, tls);
+            case Cluster -> new ClusterDeployment(own, tls);
         };
     }
 

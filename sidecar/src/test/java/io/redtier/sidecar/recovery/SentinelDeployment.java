@@ -9,8 +9,8 @@ import java.util.List;
 final class SentinelDeployment extends Deployment {
     private static final String NAME = "shop";
 
-    SentinelDeployment(Path directory) {
-        super(directory);
+    SentinelDeployment(Path directory, boolean tls) {
+        super(directory, tls);
     }
 
     @Override
@@ -40,7 +40,7 @@ final class SentinelDeployment extends Deployment {
 
     @Override
     ClusterEntry entry() {
-        return new ClusterEntry(ClusterEntry.Mode.Sentinel, addresses(sentinels), NAME, false, "");
+        return new ClusterEntry(ClusterEntry.Mode.Sentinel, addresses(sentinels), NAME, tls, "");
     }
 
     @Override
