@@ -11,6 +11,11 @@ public final class Sidecars {
 
     /** Starts a sidecar on free loopback ports. */
     public static Sidecar start(Origin app, Redtier.Builder policies) {
+        return start(app, policies, EventLoops.proxyCount());
+    }
+
+    /** Starts a sidecar with this number of event loops. */
+    public static Sidecar start(Origin app, Redtier.Builder policies, int eventLoops) {
         Sidecar sidecar = new Sidecar(
                 new SidecarConfig(
                         "127.0.0.1",
@@ -24,7 +29,7 @@ public final class Sidecars {
                         "",
                         null),
                 policies);
-        sidecar.start();
+        sidecar.start(eventLoops);
         return sidecar;
     }
 }
