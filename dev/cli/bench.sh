@@ -32,11 +32,20 @@ bench_runtime() {
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" "io.redtier.benchmarks.$class" "$@"
 }
 
+# Unpacks nginx with its Lua module and its Redis client into $TOOLS/nginx-lua, or fails and prints the reason.
+ensure_nginx_lua() {
+  [ -d "$TOOLS/nginx-lua" ] || unpack_packages nginx-lua bookworm nginx libnginx-mod-http-ndk libnginx-mod-http-lua \
+    lua-resty-core lua-resty-lrucache lua-nginx-redis libluajit2-5.1-2 libluajit2-5.1-common libpcre3
+}
+
 bench_sidecar() {
-  local nginx=() trained=()
+  local nginx=() peers=() trained=()
   ensure_tools
   (ensure_programs nginx:nginx-light) || say "nginx is not there and could not be installed: the comparison with it is left out"
   ! command -v nginx >/dev/null || nginx=(--nginx "$(command -v nginx)")
+  ! ensure_nginx_lua || peers+=(--nginx-lua "$TOOLS/nginx-lua")
+  ensure_traefik
+  ! has_gateway traefik || peers+=(--traefik "$GATEWAYS/traefik")
   rm -rf "$ROOT/dev/benchmarks/target/lib"
   progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
   if ensure_image_java; then
@@ -44,7 +53,7 @@ bench_sidecar() {
     trained=(--trained "$STATE/trained-sidecar/sidecar.jar" --trained-java "$IMAGE_JAVA")
   fi
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
-    io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" "${trained[@]}" "${nginx[@]}" "$@"
+    io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" "${trained[@]}" "${nginx[@]}" "${peers[@]}" "$@"
 }
 
 bench_api() {

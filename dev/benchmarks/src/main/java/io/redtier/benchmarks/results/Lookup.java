@@ -30,6 +30,12 @@ final class Lookup {
                         .formatted(benchmark, field, key));
     }
 
+    boolean has(String benchmark, String key) {
+        return runs.getOrDefault(benchmark, List.of()).stream()
+                .flatMap(run -> run.results().stream())
+                .anyMatch(result -> Run.key(result).equals(key));
+    }
+
     /** Returns the dates of the results that were read. */
     String dates() {
         return String.join(", ", dates);

@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The selected results that README.md and docs/performance.md show. */
 final class Summaries {
@@ -37,7 +38,6 @@ final class Summaries {
     private String headline() {
         String decisions = "limiter-peers / Bucket4j / 64";
         String hits = "cache-hit / the same through Lettuce / 64";
-        String limited = "gateway-traefik / Traefik's Redis rate limit / 32";
         String cached = "sidecar-near-cached-unlimited-nginx / nginx / 32";
         return header("Measurement", "Redtier", "Comparison")
                 + row(
@@ -50,10 +50,7 @@ final class Summaries {
                         rate("library", hits) + "/s",
                         times("library", hits) + " Lettuce, "
                                 + times("library", "cache-hit / the same through Valkey GLIDE / 64") + " Valkey GLIDE")
-                + row(
-                        "Requests through Traefik, with a rate limit in Redis",
-                        rate("gateway", limited) + "/s",
-                        times("gateway", limited) + " Traefik's own limit")
+                + limitedRow()
                 + row(
                         "Responses from the sidecar's memory, without a rate limit",
                         rate("sidecar", cached) + "/s",
@@ -62,6 +59,23 @@ final class Summaries {
                         "Pause in writes after a primary is killed",
                         pause("Sentinel" + KILL) + " in Sentinel mode, " + pause("Cluster" + KILL) + " in Cluster mode",
                         "");
+    }
+
+    /** Compares with the peers that share their limits. Their programs are optional, so a run may lack them. */
+    private String limitedRow() {
+        String label = "Requests through the sidecar, with a rate limit";
+        String lua = "sidecar-shared-limit / nginx with Lua and Redis / 32";
+        String traefik = "sidecar-shared-limit / Traefik with Redis / 32";
+        String local = "sidecar-shared-limit / nginx / 32";
+        if (!Stream.of(lua, traefik, local).allMatch(key -> results.has("sidecar", key))) {
+            String limited = "sidecar-limited-nginx / nginx / 32";
+            return row(label, rate("sidecar", limited) + "/s", times("sidecar", limited) + " nginx");
+        }
+        return row(
+                label,
+                rate("sidecar", lua) + "/s",
+                times("sidecar", lua) + " nginx with Lua and Redis, " + times("sidecar", traefik)
+                        + " Traefik with Redis, " + times("sidecar", local) + " nginx without shared limits");
     }
 
     private String operator() {

@@ -3,6 +3,7 @@ package io.redtier.benchmarks.sidecar;
 import io.redtier.benchmarks.Contest.Effort;
 import io.redtier.benchmarks.HttpConnections;
 import io.redtier.benchmarks.Load;
+import io.redtier.benchmarks.Load.Operation;
 import io.redtier.benchmarks.MemoryScans;
 import io.redtier.benchmarks.Pace;
 import io.redtier.benchmarks.sidecar.Servers.Server;
@@ -46,21 +47,28 @@ final class HalfLoad {
     static HalfLoad measure(
             int threads, Effort effort, String path, int paths, Server app, Server sidecar, Server nginx)
             throws Exception {
-        try (MemoryScans scans = new MemoryScans();
-                HttpConnections direct = new HttpConnections(app.port(), path, paths);
+        try (HttpConnections direct = new HttpConnections(app.port(), path, paths);
                 HttpConnections through = new HttpConnections(sidecar.port(), path, paths);
                 HttpConnections peer = new HttpConnections(nginx == null ? app.port() : nginx.port(), path, paths)) {
+            return measure(threads, effort, direct, through, nginx == null ? null : peer);
+        }
+    }
+
+    /** Does the same with given requests to the app, to the sidecar, and to nginx or null. */
+    static HalfLoad measure(int threads, Effort effort, Operation direct, Operation through, Operation nginx)
+            throws Exception {
+        try (MemoryScans scans = new MemoryScans()) {
             HalfLoad half = new HalfLoad(threads, effort.slice(), scans);
             // Some of what was compiled for full load is compiled anew for half of it.
             Pace.run(through, threads, half.of(through), effort.warmUp());
             while (half.rounds < effort.rounds()) {
-                half.round(direct, through, nginx == null ? null : peer);
+                half.round(direct, through, nginx);
             }
             return half;
         }
     }
 
-    private void round(HttpConnections app, HttpConnections through, HttpConnections peer) throws Exception {
+    private void round(Operation app, Operation through, Operation peer) throws Exception {
         rounds++;
         double rate = of(through);
         rates += rate;
@@ -75,11 +83,11 @@ final class HalfLoad {
     }
 
     /** Half of its throughput at this moment, requests/s. */
-    private double of(HttpConnections connections) {
+    private double of(Operation connections) {
         return Load.run(connections, threads, slice.dividedBy(2)).opsPerSecond() / 2;
     }
 
-    private void run(HttpConnections connections, double rate, Times times) throws Exception {
+    private void run(Operation connections, double rate, Times times) throws Exception {
         for (Pace.Time time : Pace.run(connections, threads, rate, slice)) {
             long nanos = Math.max(0, Math.min(time.done() - time.due(), Times.SLOWEST_NANOS));
             times.all.recordValue(nanos);

@@ -51,6 +51,7 @@ public final class SidecarBenchmark implements Callable<Integer> {
     /** The parts that can run alone. */
     private enum Part {
         START,
+        PEERS,
         LIMITS,
         TOKENS,
         TRACING,
@@ -60,9 +61,10 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     @Option(
             names = "--only",
-            paramLabel = "start|requests|limits|tokens|tracing|overview",
+            paramLabel = "start|requests|peers|limits|tokens|tracing|overview",
             description =
                     "start: only the start of a sidecar. requests: only throughput, latency and memory of limited and cached requests. limits: only limits with and without reservation. tokens: only the limit by claim, and memory with tokens."
+                            + " peers: only a shared limit, against nginx with Lua and Redis, and Traefik."
                             + " tracing: only throughput and memory with tracing."
                             + " overview: the main rows of start, latency, exact limits and tracing.")
     private Part only;
@@ -96,6 +98,12 @@ public final class SidecarBenchmark implements Callable<Integer> {
 
     @Option(names = "--nginx", hidden = true, description = "nginx; without it the comparison with it is skipped.")
     private String nginx;
+
+    @Option(names = "--nginx-lua", hidden = true, description = "The unpacked packages of nginx with Lua and Redis.")
+    private Path nginxLua;
+
+    @Option(names = "--traefik", hidden = true, description = "Traefik; without it the comparison with it is skipped.")
+    private Path traefik;
 
     public static void main(String[] arguments) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
@@ -135,6 +143,14 @@ public final class SidecarBenchmark implements Callable<Integer> {
                         ? null
                         : plain.sidecar("former", app, SidecarPolicies.document(redis), baseline, Map.of());
                 compare(report, effort, servers, app, redis, other, former);
+            }
+            if (runs(Part.PEERS)) {
+                try (PeerContests peers = new PeerContests(report, folder, redis, app)) {
+                    peers.run(
+                            servers,
+                            new PeerContests.Peers(nginxLua, traefik, other, baseline),
+                            new Effort(Duration.ofSeconds(1), quick ? 11 : 21, Duration.ofSeconds(1)));
+                }
             }
             if (runs(Part.LIMITS)) {
                 new LimitModeContests(
