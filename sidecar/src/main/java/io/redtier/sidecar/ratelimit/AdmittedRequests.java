@@ -62,6 +62,10 @@ public final class AdmittedRequests implements ResponseListener {
      */
     public void takeCosts(MultiMap fields, AdmittedRequest admitted) {
         for (String name : limiter.costHeaders()) {
+            // The trailers of a response without any are read-only.
+            if (!fields.contains(name)) {
+                continue;
+            }
             if (admitted != null) {
                 List<String> values = fields.getAll(name);
                 values.forEach(value -> admitted.report(name, value));
