@@ -74,6 +74,25 @@ class EventLoopIT {
     }
 
     @Test
+    void aClientReadsItsOwnChangeAndThenGetsAHit() {
+        for (String path : List.of("/limited/pages/changing", "/limited/near/changing")) {
+            String target = path + "?user=editor";
+            for (String version : List.of("first", "second", "third")) {
+                world.awaitLoop("before-editor");
+                world.app.answer(path, request -> request.response().end(version));
+                world.send("DELETE", target);
+
+                assertThat(world.get(target).body()).isEqualTo(version);
+                eventually(() -> assertThat(world.get(target).hit()).isTrue());
+                assertThat(world.get(target).body()).isEqualTo(version);
+            }
+            assertThat(world.app.asked(path))
+                    .as("one change and one load of each")
+                    .isEqualTo(6);
+        }
+    }
+
+    @Test
     void aWorkerLoadsAMissingScript() {
         int remaining = world.awaitLoop("flushed");
         node.run("SCRIPT", "FLUSH");

@@ -39,6 +39,7 @@ final class LoopWorld implements AutoCloseable {
              "clusters": {"shop/shop": CLUSTER},
              "caches": {
                "pages": {CACHE, "http": {"paths": ["/limited/pages/**"]}},
+               "near": {CACHE, "http": {"paths": ["/limited/near/**"]}, "nearCache": {"ttl": "1h"}},
                "tagged": {CACHE, "http": {"paths": ["/limited/tagged/**"]}, "tags": {"enabled": true}},
                "packed": {CACHE, "http": {"paths": ["/limited/packed/**"]},
                           "storage": {"maxValueSize": "1Mi", "compressAbove": "64Ki"}}},
@@ -78,10 +79,15 @@ final class LoopWorld implements AutoCloseable {
     }
 
     Response get(String target) {
+        return send("GET", target);
+    }
+
+    Response send(String method, String target) {
         try {
             HttpURLConnection request = (HttpURLConnection) URI.create("http://127.0.0.1:" + sidecar.port() + target)
                     .toURL()
                     .openConnection(Proxy.NO_PROXY);
+            request.setRequestMethod(method);
             request.setReadTimeout(60_000);
             int status = request.getResponseCode();
             Matcher remaining = REMAINING.matcher(String.valueOf(request.getHeaderField("RateLimit")));
