@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.micrometer.core.instrument.Tags;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NearHitsTest {
+    private static final Tags NEAR_HITS = Tags.of("cache", "products", "result", "near_hit");
+
     private final SimpleMeterRegistry application = new SimpleMeterRegistry();
 
     /** The registries of one instance. */
@@ -27,20 +30,22 @@ class NearHitsTest {
             nearHits = new NearHits(application, reported);
         }
 
+        double reportedHits() {
+            return reported.get("redtier.cache.calls").tags(NEAR_HITS).functionCounter().count();
+        }
+
         CacheMeters handle(String cache) {
             return new CacheMeters(cache, both, nearHits, new NotCachedReasons(Clock.systemUTC()), true);
         }
     }
 
-    private static double nearHits(MeterRegistry registry) {
-        return registry.get("redtier.cache.calls")
-                .tags("cache", "products", "result", "near_hit")
-                .functionCounter()
-                .count();
+    /** Finds the meter as programs written for 1.0.0 do. */
+    private double published() {
+        return application.get("redtier.cache.calls").tags(NEAR_HITS).counter().count();
     }
 
     @Test
-    void aSharedRegistryReadsTheSumOfAllHandlesAndInstances() {
+    void aSharedRegistryHasTheSumOfAllHandlesAndInstances() {
         Instance first = new Instance(application);
         Instance second = new Instance(application);
 
@@ -49,20 +54,20 @@ class NearHitsTest {
         first.handle("feeds").count(Event.NEAR_HIT);
         second.handle("products").count(Event.NEAR_HIT, 10);
 
-        assertThat(nearHits(application)).isEqualTo(13);
-        assertThat(nearHits(first.reported)).isEqualTo(3);
-        assertThat(nearHits(second.reported)).isEqualTo(10);
+        assertThat(published()).isEqualTo(13);
+        assertThat(first.reportedHits()).isEqualTo(3);
+        assertThat(second.reportedHits()).isEqualTo(10);
     }
 
     @Test
-    void aRegistryThatJoinsACompositeLaterReadsTheCount() {
+    void aRegistryThatJoinsACompositeLaterGetsTheHits() {
         CompositeMeterRegistry global = new CompositeMeterRegistry();
         CacheMeters products = new Instance(global).handle("products");
         global.add(application);
 
         products.count(Event.NEAR_HIT);
 
-        assertThat(nearHits(application)).isEqualTo(1);
+        assertThat(published()).isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -78,7 +83,7 @@ class NearHitsTest {
                         .mapToDouble(meter -> meter.measure().iterator().next().getValue())
                         .sum())
                 .isEqualTo(3);
-        assertThat(nearHits(instance.reported)).isEqualTo(1);
+        assertThat(instance.reportedHits()).isEqualTo(1);
     }
 
     @Test

@@ -31,13 +31,7 @@ record Instance(Redtier redtier, MeterRegistry meters) implements AutoCloseable 
     }
 
     double calls(String result) {
-        return meters.get("redtier.cache.calls")
-                .tag("result", result)
-                .meter()
-                .measure()
-                .iterator()
-                .next()
-                .getValue();
+        return meters.get("redtier.cache.calls").tag("result", result).counter().count();
     }
 
     @Override
