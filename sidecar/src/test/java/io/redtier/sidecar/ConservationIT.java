@@ -4,8 +4,10 @@ import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.document.ClusterEntry.Mode;
 import io.redtier.sidecar.ConservationClient.Outcome;
 import io.redtier.sidecar.ConservationClient.Request;
+import io.redtier.sidecar.recovery.Topology;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,9 +36,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * quota has counted every served request, no rejected one, and at most the abandoned ones besides.
  *
  * <p>A seed fixes the choices, but not the timing. {@code -Dconservation.seeds=50} sets the number of seeds, and {@code
- * -Dconservation.seed=7} the first one.
+ * -Dconservation.seed=7} the first one. {@code -Dtopologies} selects {@link Topology topologies}.
  */
 @Timeout(180)
+@ParameterizedClass
+@MethodSource("topologies")
 class ConservationIT {
     private static final int CLIENTS = 6;
     private static final int CHANGES = 2;
@@ -43,19 +49,26 @@ class ConservationIT {
 
     private static ConservationWorld world;
 
-    @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        world = new ConservationWorld(directory);
+    @Parameter
+    Topology topology;
+
+    static List<Topology> topologies() {
+        return Topology.selected(Tier.isFull() ? Topology.all() : List.of(new Topology(Mode.Standalone, false)));
     }
 
-    @AfterAll
+    @BeforeParameterizedClassInvocation
+    static void start(Topology topology, @TempDir Path directory) throws IOException {
+        world = new ConservationWorld(directory, topology);
+    }
+
+    @AfterParameterizedClassInvocation
     static void stop() {
         world.close();
     }
 
     static LongStream seeds() {
         long first = Long.getLong("conservation.seed", 1);
-        int usual = Tier.isFull() ? 10 : 1;
+        int usual = Tier.isFull() ? 3 : 1;
         return LongStream.range(first, first + Integer.getInteger("conservation.seeds", usual));
     }
 

@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.sidecar.recovery.ControlledRedis;
+import io.redtier.sidecar.recovery.Topology;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -31,23 +31,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import redis.clients.jedis.Jedis;
 
 /** A rate limit service and two sidecars that share one changing policy, in front of an app that records its requests. */
 final class ConservationWorld implements AutoCloseable {
     static final List<String> QUOTAS = List.of("monthly", "daily");
     private static final String BY_CUSTOMER = "'key':[{'from':'Header','name':'X-Customer'}],'onRedisFailure':'Deny'";
+    private static final String READ_COUNT = "return (struct.unpack('>d', redis.call('GET', KEYS[1])))";
     private static final List<String> ZONES = zonesInOneMonth();
 
     final Vertx vertx = Vertx.vertx();
     final ServiceWorld gateway;
     final List<Sidecar> sidecars = new ArrayList<>();
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
+    private final ControlledRedis redis;
     private final Path policies;
     private long generation = 1;
 
-    ConservationWorld(Path directory) throws IOException {
-        gateway = new ServiceWorld(directory, documents -> {
+    ConservationWorld(Path directory, Topology topology) throws IOException {
+        redis = new ControlledRedis(topology, directory.resolve("redis"));
+        gateway = new ServiceWorld(directory, redis, documents -> {
             documents.route("/", "api").settings("api", "{'targetsWorkloads':true}");
             choosePolicy(documents, new SplittableRandom(0));
         });
@@ -68,7 +70,11 @@ final class ConservationWorld implements AutoCloseable {
                 null);
         for (int i = 0; i < 2; i++) {
             Sidecar sidecar = new Sidecar(
-                    config, Redtier.builder().policyDirectory(policies).commandTimeout(Duration.ofSeconds(10)));
+                    config,
+                    Redtier.builder()
+                            .bindingDirectory(redis.bindingDirectory())
+                            .policyDirectory(policies)
+                            .commandTimeout(Duration.ofSeconds(10)));
             sidecar.start();
             sidecars.add(sidecar);
         }
@@ -163,11 +169,15 @@ final class ConservationWorld implements AutoCloseable {
     }
 
     long permits() {
-        try (Jedis redis = gateway.jedis()) {
-            return redis.keys("rl:shop:api:parallel:*").stream()
-                    .mapToLong(redis::zcard)
-                    .sum();
-        }
+        return keys("rl:shop:api:parallel:*")
+                .mapToLong(key -> (Long) redis.primaryOf(key).reply("ZCARD", key))
+                .sum();
+    }
+
+    private Stream<String> keys(String pattern) {
+        return redis.primaries().stream()
+                .flatMap(primary -> ((List<?>) primary.reply("KEYS", pattern)).stream())
+                .map(Object::toString);
     }
 
     double openRequests() {
@@ -182,13 +192,9 @@ final class ConservationWorld implements AutoCloseable {
 
     /** Returns what Redis has counted for each customer. */
     Map<String, Long> usage(String quota) {
-        try (Jedis redis = gateway.jedis()) {
-            return redis.keys("rl:shop:api:" + quota + ":*}:[Df]*").stream()
-                    .collect(Collectors.toMap(
-                            key -> key.substring(key.indexOf('{') + 1, key.indexOf('}')),
-                            key -> (long) ByteBuffer.wrap(redis.get(key.getBytes(StandardCharsets.UTF_8)))
-                                    .getDouble()));
-        }
+        return keys("rl:shop:api:" + quota + ":*}:[Df]*")
+                .collect(Collectors.toMap(key -> key.substring(key.indexOf('{') + 1, key.indexOf('}')), key ->
+                        (Long) redis.primaryOf(key).reply("EVAL", READ_COUNT, "1", key)));
     }
 
     @Override
@@ -196,5 +202,6 @@ final class ConservationWorld implements AutoCloseable {
         sidecars.forEach(Sidecar::close);
         EventLoops.await(vertx.close());
         gateway.close();
+        redis.close();
     }
 }

@@ -16,6 +16,10 @@ final class GatewayDocuments {
         clusters = new JsonObject().put("shop/shop", cluster(redis)).put("shop/down", cluster(unreachableRedis));
     }
 
+    GatewayDocuments(JsonObject cluster) {
+        clusters = new JsonObject().put("shop/shop", cluster);
+    }
+
     private static JsonObject cluster(String address) {
         return new JsonObject().put("mode", "Standalone").put("endpoints", JsonArray.of(address));
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.proxy.LoadLimits;
+import io.redtier.sidecar.recovery.ControlledRedis;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -40,13 +41,46 @@ final class ServiceWorld implements AutoCloseable {
     }
 
     ServiceWorld(Path directory, LoadLimits limits, Consumer<GatewayDocuments> content) throws IOException {
-        redis = RedisProcess.start(directory);
+        this(directory, RedisProcess.start(directory), limits, content);
+    }
+
+    private ServiceWorld(Path directory, RedisProcess redis, LoadLimits limits, Consumer<GatewayDocuments> content)
+            throws IOException {
         // Nothing listens on this port of the address that belongs to the test's Redis.
-        documents = new GatewayDocuments(redis.address(), redis.host() + ":6380");
+        this(
+                directory,
+                redis,
+                new GatewayDocuments(redis.address(), redis.host() + ":6380"),
+                Redtier.builder(),
+                limits,
+                content);
+    }
+
+    /** Uses the caller's Redis, so {@link #redis} is null. */
+    ServiceWorld(Path directory, ControlledRedis shared, Consumer<GatewayDocuments> content) throws IOException {
+        this(
+                directory,
+                null,
+                new GatewayDocuments(shared.entry()),
+                Redtier.builder().bindingDirectory(shared.bindingDirectory()),
+                AMPLE,
+                content);
+    }
+
+    private ServiceWorld(
+            Path directory,
+            RedisProcess redis,
+            GatewayDocuments documents,
+            Redtier.Builder client,
+            LoadLimits limits,
+            Consumer<GatewayDocuments> content)
+            throws IOException {
+        this.redis = redis;
+        this.documents = documents;
         content.accept(documents);
         policies = Files.createDirectory(directory.resolve("policies"));
         publish();
-        service = start(policies, Duration.ZERO, limits);
+        service = start(client, policies, Duration.ZERO, limits);
         await().atMost(PATIENCE)
                 .until(() ->
                         get(service.managementPort(), "/health/live").body().contains("\"shop/shop\":true"));
@@ -54,13 +88,13 @@ final class ServiceWorld implements AutoCloseable {
 
     /** Starts a service that keeps serving for at most {@code drain} when it is closed. */
     static RateLimitService start(Path policies, Duration drain) {
-        return start(policies, drain, AMPLE);
+        return start(Redtier.builder(), policies, drain, AMPLE);
     }
 
-    private static RateLimitService start(Path policies, Duration drain, LoadLimits limits) {
+    private static RateLimitService start(Redtier.Builder client, Path policies, Duration drain, LoadLimits limits) {
         RateLimitService started = new RateLimitService(
                 new ServiceConfig("127.0.0.1", 0, 0, 0, Duration.ZERO, drain),
-                Redtier.builder().policyDirectory(policies).commandTimeout(Duration.ofSeconds(10)),
+                client.policyDirectory(policies).commandTimeout(Duration.ofSeconds(10)),
                 limits);
         started.start();
         return started;
@@ -124,6 +158,8 @@ final class ServiceWorld implements AutoCloseable {
     @Override
     public void close() {
         service.close();
-        redis.close();
+        if (redis != null) {
+            redis.close();
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.redtier.runtime.cache;
 
-import io.micrometer.core.instrument.Tags;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -31,7 +31,10 @@ class NearHitsTest {
         }
 
         double reportedHits() {
-            return reported.get("redtier.cache.calls").tags(NEAR_HITS).functionCounter().count();
+            return reported.get("redtier.cache.calls")
+                    .tags(NEAR_HITS)
+                    .functionCounter()
+                    .count();
         }
 
         CacheMeters handle(String cache) {

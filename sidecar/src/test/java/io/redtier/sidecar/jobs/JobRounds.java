@@ -3,6 +3,7 @@ package io.redtier.sidecar.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.sidecar.recovery.ControlledRedis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,12 +47,12 @@ final class JobRounds {
     private final Random random;
     private final AppServer app;
     private final WorkerSidecar sidecar;
-    private final FailoverRedis redis;
+    private final ControlledRedis redis;
     private final List<Added> jobs = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private int count;
 
-    JobRounds(long seed, AppServer app, WorkerSidecar sidecar, FailoverRedis redis) {
+    JobRounds(long seed, AppServer app, WorkerSidecar sidecar, ControlledRedis redis) {
         this.seed = seed;
         // Random gives similar first numbers for similar seeds.
         this.random = new Random(new SplittableRandom(seed).nextLong());
@@ -142,7 +143,7 @@ final class JobRounds {
             case MOVE -> sidecar.move();
             case RESTART -> app.kill(true);
             case KILL -> app.kill(false);
-            case FAILOVER -> redis.failOver();
+            case FAILOVER -> redis.failOver(jobs.get(jobs.size() - 1).key());
         }
     }
 
@@ -163,7 +164,8 @@ final class JobRounds {
         List<String> starts = app.starts();
         return jobs.stream()
                 .map(job -> {
-                    List<?> stored = redis.job(job.key());
+                    List<?> stored = (List<?>)
+                            redis.primaryOf(job.key()).reply("HMGET", job.key(), "state", "attempts", "error");
                     return new Outcome(
                             job.id(),
                             job.kind(),

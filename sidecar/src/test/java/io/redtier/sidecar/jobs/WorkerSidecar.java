@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.sidecar.Main;
+import io.redtier.sidecar.recovery.ControlledRedis;
 import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -28,7 +29,7 @@ final class WorkerSidecar implements AutoCloseable {
     private static final String DOCUMENT = """
             {"schemaVersion": 1, "generation": %1$s,
              "workload": {"namespace": "shop", "kind": "Deployment", "name": "worker"},
-             "clusters": {"shop/shop": {"mode": "Sentinel", "primaryName": "shop", "endpoints": ["%2$s"]}},
+             "clusters": {"shop/shop": %2$s},
              "queues": {"mails": {%3$s}, "reports": {%3$s, "workers": 2}}}
             """;
     private static final String QUEUE = """
@@ -39,13 +40,13 @@ final class WorkerSidecar implements AutoCloseable {
     private final int apiPort = ReservedPorts.next();
     private final int managementPort = ReservedPorts.next();
     private final Path directory;
-    private final String sentinel;
+    private final String cluster;
     private final Process process;
     private int generation;
 
-    WorkerSidecar(Path directory, String sentinel, int jobPort) throws IOException {
+    WorkerSidecar(Path directory, ControlledRedis redis, int jobPort) throws IOException {
         this.directory = directory;
-        this.sentinel = sentinel;
+        this.cluster = redis.entry().encode();
         String jar = System.getProperty("jobs.sidecar");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -62,7 +63,7 @@ final class WorkerSidecar implements AutoCloseable {
         builder.environment()
                 .putAll(Map.of(
                         "REDTIER_POLICY_DIR", directory.toString(),
-                        "REDTIER_BINDING_DIR", directory.toString(),
+                        "REDTIER_BINDING_DIR", redis.bindingDirectory().toString(),
                         "REDTIER_LISTEN_HOST", "127.0.0.1",
                         "REDTIER_MANAGEMENT_PORT", Integer.toString(managementPort),
                         "REDTIER_API_PORT", Integer.toString(apiPort),
@@ -81,7 +82,7 @@ final class WorkerSidecar implements AutoCloseable {
         generation++;
         Path next = Files.writeString(
                 directory.resolve("next"),
-                DOCUMENT.formatted(generation, sentinel, QUEUE.formatted(keyPrefix(), MAX_ATTEMPTS)));
+                DOCUMENT.formatted(generation, cluster, QUEUE.formatted(keyPrefix(), MAX_ATTEMPTS)));
         Files.move(next, directory.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
         patiently().until(() -> get("/health/ready").contains("\"generation\":" + generation + ","));
     }

@@ -89,7 +89,8 @@ final class ClusterDeployment extends Deployment {
                 .orElseThrow();
     }
 
-    private RestartableRedis owner(String key) {
+    @Override
+    RestartableRedis owner(String key) {
         String address = range(key).primary();
         return dataNodes.stream()
                 .filter(node -> node.address().equals(address))
@@ -120,6 +121,11 @@ final class ClusterDeployment extends Deployment {
     @Override
     void toleratePauses(boolean tolerate) {
         dataNodes.forEach(node -> node.run("CONFIG", "SET", "cluster-node-timeout", tolerate ? "15000" : "2000"));
+    }
+
+    @Override
+    void detectFailures(boolean quickly) {
+        dataNodes.forEach(node -> node.run("CONFIG", "SET", "cluster-node-timeout", quickly ? "2000" : "60000"));
     }
 
     /** Moves the slots of one key of each feature, of the instance reports and of a write-behind partition. */

@@ -54,6 +54,15 @@ class Deployment implements AutoCloseable {
         return List.copyOf(dataNodes);
     }
 
+    RestartableRedis owner(String key) {
+        return primaries().get(0);
+    }
+
+    /** Sets whether a silent primary is replaced within seconds, or only after a minute. */
+    void detectFailures(boolean quickly) {
+        // Standalone mode has no failover.
+    }
+
     /** Returns whether the shard of a key has a replica. Makes no call to Redis. */
     boolean hasReplica(String key) {
         return false;

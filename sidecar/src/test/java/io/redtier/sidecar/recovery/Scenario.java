@@ -35,12 +35,7 @@ final class Scenario {
         this.faults = Fault.sequence(mode, random);
         this.name = "seed " + seed + ", " + mode + (tls ? " with TLS " : " ") + faults;
         this.threads = new ThreadGroup(name);
-        Path own = directory.resolve(seed + "-" + mode);
-        this.redis = switch (mode) {
-            case Standalone -> new Deployment(own, tls);
-            case Sentinel -> new SentinelDeployment(own, tls);
-            case Cluster -> new ClusterDeployment(own, tls);
-        };
+        this.redis = new Topology(mode, tls).create(directory.resolve(seed + "-" + mode));
     }
 
     void start() throws IOException {

@@ -54,6 +54,12 @@ final class SentinelDeployment extends Deployment {
     }
 
     @Override
+    void detectFailures(boolean quickly) {
+        sentinels.forEach(sentinel ->
+                sentinel.run("SENTINEL", "SET", NAME, "down-after-milliseconds", quickly ? "2000" : "60000"));
+    }
+
+    @Override
     void switchOver(RestartableRedis primary) {
         RestartableRedis sentinel = sentinels.get(0);
         awaitRedis("a sentinel starts a failover", () -> sentinel.run("SENTINEL", "FAILOVER", NAME)
