@@ -31,6 +31,7 @@ public class NodeConnector {
     private final Fence fence;
     private final AddressRule addresses;
     private final ServerGuard guard;
+    private final TlsSockets tlsSockets = new TlsSockets();
 
     @Inject
     public NodeConnector(OperatorConfig config, Fence fence, ServerGuard guard) {
@@ -140,8 +141,8 @@ public class NodeConnector {
         try (plain) {
             plain.connect(new InetSocketAddress(node.getHost(), node.getPort()), (int) connectTimeout.toMillis());
             plain.setSoTimeout((int) readTimeout.toMillis());
-            SSLSocket socket = (SSLSocket) new NodeSocketFactory(tls::authorities, tls::identity, tls.host())
-                    .createSocket(plain, node.getHost(), node.getPort(), true);
+            SSLSocket socket =
+                    (SSLSocket) tlsSockets.factory(tls).createSocket(plain, node.getHost(), node.getPort(), true);
             socket.startHandshake();
             return (X509Certificate) socket.getSession().getPeerCertificates()[0];
         }
@@ -177,7 +178,7 @@ public class NodeConnector {
                         .sslParameters(NodeSocketFactory.verification());
             } else {
                 config.ssl(true)
-                        .sslSocketFactory(new NodeSocketFactory(with::authorities, with::identity, with.host()))
+                        .sslSocketFactory(tlsSockets.factory(with))
                         .sslParameters(NodeSocketFactory.verification());
             }
         });

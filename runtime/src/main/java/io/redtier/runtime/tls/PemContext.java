@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -23,13 +24,39 @@ public final class PemContext {
      * @param identity the own certificate with its key; empty for none
      */
     public static SSLContext of(String authorities, String identity) throws IOException {
+        return managers(authorities, identity).newContext();
+    }
+
+    /** Parses certificates for any number of contexts. The arguments are those of {@link #of}. */
+    public static Managers managers(String authorities, String identity) throws IOException {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    identity.isEmpty() ? null : PemIdentity.read(identity).keyManagers(), trust(authorities), null);
-            return context;
+            return new Managers(
+                    identity.isEmpty() ? null : PemIdentity.read(identity).keyManagers(), trust(authorities));
         } catch (GeneralSecurityException e) {
             throw unusable(e);
+        }
+    }
+
+    /** Parsed certificates. Their key store costs more to build than a connection. Immutable. */
+    public static final class Managers {
+
+        private final KeyManager[] keys;
+        private final TrustManager[] trust;
+
+        private Managers(KeyManager[] keys, TrustManager[] trust) {
+            this.keys = keys;
+            this.trust = trust;
+        }
+
+        /** Returns a context that has no sessions to resume. */
+        SSLContext newContext() throws IOException {
+            try {
+                SSLContext context = SSLContext.getInstance("TLS");
+                context.init(keys, trust, null);
+                return context;
+            } catch (GeneralSecurityException e) {
+                throw unusable(e);
+            }
         }
     }
 
