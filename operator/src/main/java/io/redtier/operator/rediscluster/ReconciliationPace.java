@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster;
 
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
 import java.time.Duration;
 
 /**
@@ -26,7 +27,13 @@ record ReconciliationPace(Duration resync, Duration retry) {
                         && (found.isHealthy()
                                 || found.nodes().stream()
                                         .allMatch(node -> node.uid().isEmpty()));
-        return settled ? untilBatch(nowMillis) : retry;
+        // Only an event can change a RedisCluster whose pods do not run yet. Polling hundreds of them would delay their
+        // start.
+        boolean waitsForPods = found.error().isEmpty()
+                && found.plan().steps().isEmpty()
+                && found.nodes().stream()
+                        .allMatch(node -> node.state() == State.STOPPED || node.state() == State.UNUSED);
+        return settled || waitsForPods ? untilBatch(nowMillis) : retry;
     }
 
     /** Shortens the wait a little, so that several RedisClusters are reconciled together, with warm CPU caches. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(name = "idle-benchmark")
 public final class IdleBenchmark implements Callable<Integer> {
     private static final int GOAL_CLUSTERS = 200;
-    private static final double GOAL_OPERATOR_CORES = 0.2;
+    private static final double GOAL_OPERATOR_CORES = 0.15;
     private static final double GOAL_PERCENT_PER_NODE = 0.3;
 
     private static final int ROUND_TRIP_SECONDS = 30;
@@ -28,7 +28,7 @@ public final class IdleBenchmark implements Callable<Integer> {
     private static final int LOOK_SECONDS = 3;
 
     /** Lets the JVM compile the code that the operator runs while nothing changes. */
-    private static final int WARM_UP_SECONDS = 15;
+    private static final int WARM_UP_SECONDS = 30;
 
     /** These RedisClusters have one node each. */
     private static final int EXPORTERS = 4;
@@ -68,7 +68,13 @@ public final class IdleBenchmark implements Callable<Integer> {
             clusters = new ManyClusters(operator);
             operator.start();
             clusters.prepare(size);
+            operator.awaitStarted();
+            long created = System.nanoTime();
             clusters.create(0, size);
+            figures.add(Figure.reported(
+                    "%s RedisClusters created together: until all are Ready".formatted(size),
+                    (System.nanoTime() - created) / 1e9,
+                    "s"));
             for (int number = 0; number < EXPORTERS; number++) {
                 clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
             }

@@ -13,8 +13,6 @@ public final class ManyClusters implements Population {
     private static final String STANDALONE = "mode: Standalone";
     private static final String SENTINEL = "mode: Sentinel, replicas: 1, sentinel: {replicas: 1, quorum: 1}";
     private static final String SHARDED = "mode: Cluster, shards: 3";
-    /** Hundreds of pods that start simultaneously would overload a small machine. */
-    private static final int BATCH = 40;
 
     private final OperatorProcess operator;
     private final KubernetesClient client;
@@ -47,9 +45,6 @@ public final class ManyClusters implements Population {
                     spec: {%s, version: "7.0", memory: {maxMemory: 64Mi, policy: noeviction}}
                     """.formatted(NAMESPACE, number, kind == 4 ? SENTINEL : kind == 9 ? SHARDED : STANDALONE))
                     .create();
-            if ((number + 1) % BATCH == 0) {
-                operator.awaitReadyClusters();
-            }
         }
         operator.awaitReadyClusters();
     }
