@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ConfigReconciliation;
 import io.redtier.operator.rediscluster.observation.FullOfClients;
+import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -65,7 +66,10 @@ final class NodeSteps {
     }
 
     void observe(Reconciliation pass) {
-        pass.observed = observation.observe(pass.cluster, pass.spec.window(), pass.context);
+        // The answers come with a plan for the spec as the user wrote it.
+        Optional<NodeAnswers> answers = pass.answers.filter(any ->
+                pass.cluster.getSpec().equals(pass.context.getPrimaryResource().getSpec()));
+        pass.observed = observation.observe(pass.cluster, pass.spec.window(), answers, pass.context);
     }
 
     /** Holds the spec back while its maxmemory would make Redis reject writes, or evict the state of policies. */

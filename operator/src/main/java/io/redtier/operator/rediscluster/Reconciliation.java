@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.status.StatusDraft;
@@ -24,6 +25,15 @@ final class Reconciliation {
 
     final Context<RedisCluster> context;
     final StatusDraft status = new StatusDraft();
+
+    /** The versions of the RedisCluster and of its watched objects at the start. */
+    List<Object> versions;
+
+    /** Null unless the previous reconciliation found the RedisCluster idle, with the same versions. */
+    QuietPeriod quiet;
+
+    /** What the nodes have answered to a short check that found a change. */
+    Optional<NodeAnswers> answers = Optional.empty();
 
     EffectiveSpec spec;
     Optional<RecordStore> source;

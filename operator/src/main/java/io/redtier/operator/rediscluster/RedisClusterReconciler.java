@@ -140,6 +140,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     RedisClusterReconciler(
             StepRunner runner,
+            QuietChecks quiet,
             SpecSteps spec,
             NodeSteps nodes,
             ResourceStep resources,
@@ -150,6 +151,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.runner = runner;
         this.nodes = nodes;
         this.steps = List.of(
+                quiet::endIfUnchanged,
                 nodes::ignoreSentinelsIfPaused,
                 spec::adoptObjects,
                 spec::recallSourceRecord,
@@ -180,7 +182,10 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 features::followSource,
                 plan::execute,
                 nodes::listenToSentinels,
-                status::writeStatus);
+                pass -> {
+                    status.writeStatus(pass);
+                    quiet.rememberIfIdle(pass);
+                });
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.quarkus.arc.All;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -10,7 +9,6 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.OperatorConfig.RedisClusterSettings;
 import io.redtier.operator.acl.HelmOwnedSecrets;
 import io.redtier.operator.acl.PasswordConsent;
-import io.redtier.operator.rediscluster.execution.SentinelEventSource;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
 import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -40,7 +38,6 @@ final class StatusSteps {
     private final StatusReport report;
     private final List<ConditionSource> sources;
     private final ReferencedSecrets secrets;
-    private final SentinelEventSource sentinels;
     private final Clock clock;
     private final RedisClusterSettings settings;
 
@@ -48,13 +45,11 @@ final class StatusSteps {
             StatusReport report,
             @All List<ConditionSource> sources,
             ReferencedSecrets secrets,
-            SentinelEventSource sentinels,
             Clock clock,
             OperatorConfig config) {
         this.report = report;
         this.sources = sources;
         this.secrets = secrets;
-        this.sentinels = sentinels;
         this.clock = clock;
         this.settings = config.rediscluster();
     }
@@ -120,12 +115,5 @@ final class StatusSteps {
         Duration next = pass.dueIn.filter(due -> due.compareTo(usual) < 0).orElse(usual);
         pass.result = report.conclude(pass.cluster, pass.state, done, pass.status)
                 .rescheduleAfter(pass.executed.goesOn() ? Duration.ofMillis(1) : next);
-        if (pass.context
-                .getPrimaryCache()
-                .get(ResourceID.fromResource(pass.cluster))
-                .isEmpty()) {
-            // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation created.
-            sentinels.onResourceDeleted(pass.cluster);
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.follow.FollowStep;
@@ -88,6 +89,13 @@ final class StepRunner {
                             // After a failure, the status that is marked as outdated must include what was written.
                             resource.setStatus(pass.cluster.getStatus());
                         }
+                    }
+                    if (context.getPrimaryCache()
+                            .get(ResourceID.fromResource(resource))
+                            .isEmpty()) {
+                        // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation
+                        // created.
+                        sentinels.onResourceDeleted(pass.cluster);
                     }
                     return pass.result;
                 })

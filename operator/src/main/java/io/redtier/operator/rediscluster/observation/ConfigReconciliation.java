@@ -75,6 +75,20 @@ public final class ConfigReconciliation {
         this.readings = new ObservedNodeConfig(names, users, load, !ClusterSpec.isPaused(cluster));
     }
 
+    private ConfigReconciliation(ConfigReconciliation other, ObservedNodeConfig readings) {
+        this.zones = other.zones;
+        this.cluster = other.cluster;
+        this.context = other.context;
+        this.tls = other.tls;
+        this.change = other.change;
+        this.readings = readings;
+    }
+
+    /** Returns the same comparison with directives that have already been read. */
+    ConfigReconciliation with(ObservedNodeConfig read) {
+        return new ConfigReconciliation(this, read);
+    }
+
     /** To be filled while the nodes are asked. */
     public ObservedNodeConfig readings() {
         return readings;

@@ -18,6 +18,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.rollout.Rollout;
@@ -87,19 +88,28 @@ public final class ObservationStep {
             return context.managedWorkflowAndDependentResourceContext().getMandatory(Observed.class, Observed.class);
         }
 
+        public NodeAnswers answers() {
+            return new NodeAnswers(credentials, pods, needsCopies, config.readings(), nodes);
+        }
+
         public Observed with(ConfigReconciliation.Result result) {
             return new Observed(error, credentials, config, result, needsCopies, pods, nodes);
         }
     }
 
-    public Observed observe(RedisCluster cluster, MaintenanceWindow window, Context<RedisCluster> context) {
+    /** @param recent are used if they fit, so that a silent node costs its time limit only once */
+    public Observed observe(
+            RedisCluster cluster,
+            MaintenanceWindow window,
+            Optional<NodeAnswers> recent,
+            Context<RedisCluster> context) {
         // What the nodes hold says how many of them may go, and what they make of a change whether it goes on.
-        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, context);
+        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, recent, context);
     }
 
     /** The same for an operator that does not act yet: whatever takes long the first time is done then. */
     public void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
-        observe(cluster, false, false, MaintenanceWindow.ALWAYS, context);
+        observe(cluster, false, false, MaintenanceWindow.ALWAYS, Optional.empty(), context);
     }
 
     private Observed observe(
@@ -107,6 +117,7 @@ public final class ObservationStep {
             boolean needsCopies,
             boolean acts,
             MaintenanceWindow window,
+            Optional<NodeAnswers> recent,
             Context<RedisCluster> context) {
         Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
         Optional<BlockingError> error = validation.error(cluster, certificate, context);
@@ -118,7 +129,33 @@ public final class ObservationStep {
         boolean readsLoad = cluster.getSpec().getAutoscaling() != null
                 || acts && peaks.isDue(cluster.getMetadata().getUid());
         ConfigReconciliation config = new ConfigReconciliation(cluster, context, tls, readsUsers, readsLoad, zones);
-        return observe(cluster, error, credentials, config, needsCopies, context);
+        return recent.filter(answers -> error.isEmpty()
+                        && answers.needsCopies() == needsCopies
+                        && answers.credentials().equals(credentials)
+                        && answers.readings().hasDirectivesOf(config.readings()))
+                .map(answers -> new Observed(
+                        error,
+                        credentials,
+                        config.with(answers.readings()),
+                        ConfigReconciliation.Result.none(),
+                        needsCopies,
+                        answers.pods(),
+                        answers.nodes()))
+                .orElseGet(() -> observe(cluster, error, credentials, config, needsCopies, context));
+    }
+
+    /** Asks the same pods again, but not for their users or their load. No object may have changed since. */
+    public NodeAnswers repeat(RedisCluster cluster, NodeAnswers earlier, Context<RedisCluster> context) {
+        ObservedNodeConfig readings = earlier.readings().again();
+        ClusterObservation nodes = NodeQueries.observe(
+                RetainedVolumes.of(cluster, context).withLastPrimary(cluster),
+                earlier.pods(),
+                earlier.credentials(),
+                observer,
+                earlier.needsCopies(),
+                execution.blockedSlots(cluster.getMetadata().getUid()),
+                readings);
+        return new NodeAnswers(earlier.credentials(), earlier.pods(), earlier.needsCopies(), readings, nodes);
     }
 
     /**

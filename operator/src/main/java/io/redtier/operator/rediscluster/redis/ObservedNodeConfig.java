@@ -28,6 +28,7 @@ public final class ObservedNodeConfig {
     public static final Set<String> OF_REPLICATION =
             Set.of(ReplicationKey.USER_DIRECTIVE, ReplicationKey.DIRECTIVE, "cluster-enabled", "cluster-node-timeout");
 
+    private final List<String> names;
     private final String[] question;
     private final boolean users;
     private final boolean load;
@@ -50,6 +51,7 @@ public final class ObservedNodeConfig {
     /** @param acting whether the operator will confirm or fence an isolated primary; false while it only observes */
     public ObservedNodeConfig(Collection<String> names, boolean users, boolean load, boolean acting) {
         this.acting = acting;
+        this.names = List.copyOf(names);
         Set<String> all = new LinkedHashSet<>(names);
         if (users) {
             all.addAll(OF_REPLICATION);
@@ -57,6 +59,27 @@ public final class ObservedNodeConfig {
         this.question = Stream.concat(Stream.of("GET"), all.stream()).toArray(String[]::new);
         this.users = users;
         this.load = load;
+    }
+
+    /** Returns empty readings for the same directives, without users and load. */
+    public ObservedNodeConfig again() {
+        return new ObservedNodeConfig(names, false, false, acting);
+    }
+
+    /** Returns whether both ask for the same directives, apart from those that come with the users. */
+    public boolean hasDirectivesOf(ObservedNodeConfig other) {
+        return names.equals(other.names);
+    }
+
+    /** Returns the directives of each pod that answered, without those that come only with the users. */
+    public Map<String, Map<String, String>> requested() {
+        Map<String, Map<String, String>> byPod = new HashMap<>();
+        directivesByPod.forEach((pod, directives) -> {
+            Map<String, String> own = new HashMap<>(directives);
+            own.keySet().removeIf(name -> OF_REPLICATION.contains(name) && !names.contains(name));
+            byPod.put(pod, own);
+        });
+        return byPod;
     }
 
     /** Returns the name for the connection to a Redis node. {@code fence.sh} relies only on an operator that acts. */

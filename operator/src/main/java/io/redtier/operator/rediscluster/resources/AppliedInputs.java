@@ -147,7 +147,8 @@ public final class AppliedInputs {
                 ExternalHost.of(cluster, context));
     }
 
-    private static Map<String, String> versions(Context<RedisCluster> context) {
+    /** Returns the resource versions of the watched objects of a RedisCluster, by UID. */
+    public static Map<String, String> versions(Context<RedisCluster> context) {
         Map<String, String> byUid = new HashMap<>();
         for (Class<? extends HasMetadata> kind : Informers.KINDS) {
             for (HasMetadata object : context.getSecondaryResources(kind)) {
