@@ -36,6 +36,9 @@ public final class PendingWrites<T> {
     private final PolicyStore policies;
     private final PreviousWriteLocations earlier;
 
+    /** The latest policy in which the cache has another strategy. Every read asks, including each near hit. */
+    private volatile ActivePolicy withoutWriteBehind;
+
     /**
      * @param cache    its name in the document
      * @param json     writes and reads values
@@ -158,13 +161,19 @@ public final class PendingWrites<T> {
     }
 
     /** The location for new changes; null without the cache or with another strategy. */
+    @SuppressWarnings("ReferenceEquality")
     Site siteOfNew() {
         ActivePolicy active = policies.current();
+        if (active == withoutWriteBehind) {
+            return null;
+        }
         CacheEntry policy =
                 active.document() == null ? null : active.document().caches().get(cache);
-        return policy == null || policy.strategy() != Strategy.WriteBehind
-                ? null
-                : new Site(cache, policy, active.redis(policy.cluster()), false);
+        if (policy == null || policy.strategy() != Strategy.WriteBehind) {
+            withoutWriteBehind = active;
+            return null;
+        }
+        return new Site(cache, policy, active.redis(policy.cluster()), false);
     }
 
     /** Previous locations with pending changes; mostly none. */
