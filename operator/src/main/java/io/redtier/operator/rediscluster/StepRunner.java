@@ -32,6 +32,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Singleton
 final class StepRunner {
 
+    /** The turn of a RedisCluster is lost if the one before it is deleted. */
+    private static final Duration UNLESS_WOKEN = Duration.ofSeconds(10);
+
     private final SentinelEventSource sentinels;
     private final StatusReport report;
     private final NamespaceShares shares;
@@ -45,7 +48,7 @@ final class StepRunner {
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.sentinels = sentinels;
         this.report = report;
-        this.shares = new NamespaceShares(threads);
+        this.shares = new NamespaceShares(threads, sentinels::trigger);
         this.results = memory.slot();
         this.hasObserved = memory.slot();
     }
@@ -78,7 +81,7 @@ final class StepRunner {
 
     UpdateControl<RedisCluster> run(
             List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
-        return shares.use(resource.getMetadata().getNamespace(), () -> {
+        return shares.use(ResourceID.fromResource(resource), () -> {
                     LastResults last =
                             results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
                     Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
@@ -99,7 +102,7 @@ final class StepRunner {
                     }
                     return pass.result;
                 })
-                .orElseGet(() -> UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(Duration.ofMillis(200)));
+                .orElseGet(() -> UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(UNLESS_WOKEN));
     }
 
     /** Records that this process has observed the Redis nodes as the leader. */

@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicInteger;
@@ -7,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class NamespaceSharesTest {
 
-    private final NamespaceShares shares = new NamespaceShares(16);
+    private final List<ResourceID> woken = new ArrayList<>();
+    private final NamespaceShares shares = new NamespaceShares(16, woken::add);
 
     /** How many of {@code wanted} pieces of work for a namespace may run at once, and then what else does. */
     private int atOnce(String namespace, int wanted, Runnable then) {
@@ -18,7 +22,7 @@ class NamespaceSharesTest {
 
     private void begin(String namespace, int wanted, AtomicInteger begun, Runnable then) {
         boolean may = wanted > 0
-                && shares.use(namespace, () -> {
+                && shares.use(new ResourceID("redis-" + wanted, namespace), () -> {
                             begun.incrementAndGet();
                             begin(namespace, wanted - 1, begun, then);
                             return true;
@@ -40,5 +44,18 @@ class NamespaceSharesTest {
         assertThat(second.get()).isEqualTo(4);
         assertThat(third.get()).isEqualTo(1);
         assertThat(atOnce("slow", 100, () -> {})).as("all are given back").isEqualTo(8);
+    }
+
+    @Test
+    void eachFreedThreadWakesTheRedisClusterThatHasWaitedLongest() {
+        List<ResourceID> late = List.of(new ResourceID("late-1", "slow"), new ResourceID("late-2", "slow"));
+
+        atOnce("slow", 8, () -> {
+            late.forEach(cluster -> assertThat(shares.use(cluster, () -> true)).isEmpty());
+            atOnce("well", 1, () -> {});
+            assertThat(woken).as("while the namespace still has its share").isEmpty();
+        });
+
+        assertThat(woken).isEqualTo(late);
     }
 }

@@ -66,7 +66,8 @@ public class SentinelEventSource extends AbstractEventSource<Void, RedisCluster>
         }
     }
 
-    private void trigger(ResourceID id) {
+    /** Reconciles a RedisCluster as soon as possible. */
+    public void trigger(ResourceID id) {
         if (isRunning()) {
             getEventHandler().handleEvent(new Event(id));
         }
