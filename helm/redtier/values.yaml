@@ -185,7 +185,7 @@ logLevel: INFO
 # options. The JVM then logs one line about that variable, which is not JSON.
 javaOptions: >-
   -Xms32m -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=48m -Xss512k
-  -XX:+ExitOnOutOfMemoryError
+  -XX:NewRatio=4 -XX:+ExitOnOutOfMemoryError
 
 # Additional environment variables for the operator, such as [{name: REDTIER_REDIS_READ_TIMEOUT, value: 3s}]. They
 # override variables that the chart sets, such as REDTIER_LEASE_DURATION.

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -106,7 +107,15 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
         super.handleRecentResourceUpdate(id, object, before);
     }
 
+    /** Each RedisCluster's ConfigMap has the same scripts. Their copies would take a tenth of the heap. */
+    private static void shareScripts(HasMetadata object) {
+        if (object instanceof ConfigMap map && map.getData() != null) {
+            map.getData().replaceAll((file, text) -> file.endsWith(".conf") ? text : text.intern());
+        }
+    }
+
     private void index(T object) {
+        shareScripts(object);
         if (isOwnerless(object)) {
             add(ownerlessByLabel, Informers.byLabel(object), object);
         } else {
