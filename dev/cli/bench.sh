@@ -220,8 +220,12 @@ bench_idle() {
         [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || usage_error "bench idle: $1 needs a number from 1 to 9999"
         options+=("$1" "$2")
         ;;
+      --only)
+        [ "${2:-}" = operator ] || usage_error "bench idle: --only '${2:-}'; use --only operator"
+        options+=("$1" "$2")
+        ;;
       --json) json_option "bench idle" "${@:1:2}" ;;
-      *) usage_error "bench idle: unknown option '$1'; use --clusters N, --seconds N or --json FILE" ;;
+      *) usage_error "bench idle: unknown option '$1'; use --only operator, --clusters N, --seconds N or --json FILE" ;;
     esac
     shift 2
   done

@@ -1,5 +1,7 @@
 package io.redtier.benchmarks.rediscluster;
 
+import java.util.Locale;
+import java.util.ArrayList;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -20,6 +22,8 @@ import picocli.CommandLine.Option;
 @Command(name = "idle-benchmark")
 public final class IdleBenchmark implements Callable<Integer> {
     private static final int GOAL_CLUSTERS = 200;
+    private static final int RARE_PROBES = 10;
+    private static final int OPERATOR_RUNS = 3;
     private static final double GOAL_OPERATOR_CORES = 0.15;
     private static final double GOAL_PERCENT_PER_NODE = 0.3;
 
@@ -28,7 +32,7 @@ public final class IdleBenchmark implements Callable<Integer> {
     private static final int LOOK_SECONDS = 3;
 
     /** Lets the JVM compile the code that the operator runs while nothing changes. */
-    private static final int WARM_UP_SECONDS = 30;
+    private static final int WARM_UP_SECONDS = 20;
 
     /** These RedisClusters have one node each. */
     private static final int EXPORTERS = 4;
@@ -44,6 +48,9 @@ public final class IdleBenchmark implements Callable<Integer> {
 
     @Option(names = "--seconds", description = "For how long CPU time is measured.")
     private int seconds = 60;
+
+    @Option(names = "--only", description = "operator: probes the pods rarely, and measures three operator processes in turn.")
+    private String only;
 
     @Mixin
     private Figures figures;
@@ -62,7 +69,7 @@ public final class IdleBenchmark implements Callable<Integer> {
             throw new IllegalArgumentException("--clusters must be at least %s, and --seconds at least %s"
                     .formatted(EXPORTERS, Upkeep.SCRAPE_SECONDS));
         }
-        try (OperatorProcess process = new OperatorProcess(root, directory, 1)) {
+        try (OperatorProcess process = new OperatorProcess(root, directory, only == null ? 1 : RARE_PROBES)) {
             client = process.kubernetes().client();
             operator = process;
             clusters = new ManyClusters(operator);
@@ -75,6 +82,17 @@ public final class IdleBenchmark implements Callable<Integer> {
                     "%s RedisClusters created together: until all are Ready".formatted(size),
                     (System.nanoTime() - created) / 1e9,
                     "s"));
+            if (only == null) {
+ measureAll();
+} else {
+ measureOperator();
+}
+        }
+        figures.write();
+        return 0;
+    }
+
+    private void measureAll() throws Exception {
             for (int number = 0; number < EXPORTERS; number++) {
                 clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
             }
@@ -84,25 +102,44 @@ public final class IdleBenchmark implements Callable<Integer> {
             int nodes = pods("redis").size() + pods("sentinel").size();
             upkeep(nodes);
             roundTrips(nodes);
+    }
+
+    /** Reports the median of several processes, which share the RedisClusters because creating these takes longest. */
+    private void measureOperator() throws Exception {
+        List<Double> cores = new ArrayList<>();
+        long writes = 0;
+        while (cores.size() < OPERATOR_RUNS) {
+            if (!cores.isEmpty()) {
+                operator.stop();
+                operator.start();
+                operator.awaitStarted();
+                operator.awaitReadyClusters();
+            }
+            operator.awaitQuiet();
+            Thread.sleep(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS));
+            long before = operator.writes();
+            cores.add(new Upkeep(operator, List.of()).measure(seconds).operator());
+            writes = Math.max(writes, operator.writes() - before);
+            System.out.printf(Locale.ROOT, "operator %d: %.3f core%n", cores.size(), cores.get(cores.size() - 1));
         }
-        figures.write();
-        return 0;
+        Collections.sort(cores);
+        addOperator(writes, cores.get(OPERATOR_RUNS / 2));
+    }
+
+    private void addOperator(long writes, double cores) {
+        figures.add(new Figure("%s idle RedisClusters: API writes in %s s".formatted(size, seconds), writes, "", 0));
+        figures.add(new Figure(
+                "%s idle RedisClusters: CPU of the operator".formatted(size),
+                cores,
+                "core",
+                size == GOAL_CLUSTERS ? Double.valueOf(GOAL_OPERATOR_CORES) : null,
+                false));
     }
 
     private void upkeep(int nodes) throws Exception {
         long writes = operator.writes();
         Upkeep.Usage cores = new Upkeep(operator, exporters()).measure(seconds);
-        figures.add(new Figure(
-                "%s idle RedisClusters: API writes in %s s".formatted(size, seconds),
-                operator.writes() - writes,
-                "",
-                0));
-        figures.add(new Figure(
-                "%s idle RedisClusters: CPU of the operator".formatted(size),
-                cores.operator(),
-                "core",
-                size == GOAL_CLUSTERS ? Double.valueOf(GOAL_OPERATOR_CORES) : null,
-                false));
+        addOperator(operator.writes() - writes, cores.operator());
         double operatorShare = cores.operator() / nodes * 100;
         double scripts = cores.scripts() / nodes * 100;
         double exporter = cores.exporters() / EXPORTERS * 100;
