@@ -169,7 +169,7 @@ public final class Writes {
         if (kind.hasStatus()) {
             wanted.remove("status");
             if (old.has("status")) {
-                wanted.set("status", old.get("status"));
+                wanted.set("status", old.get("status").deepCopy());
             }
         }
         ObjectNode admitted = admission.update(kind, wanted, old);
