@@ -1,5 +1,7 @@
 package io.redtier.benchmarks.caches;
 
+import java.util.function.IntFunction;
+import java.time.Duration;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import glide.api.GlideClient;
 import io.redtier.benchmarks.Contest;
@@ -100,7 +102,7 @@ public final class CacheContests {
             for (String id : ids) {
                 cache.get(id, CacheHits.UNEXPECTED);
             }
-            Contest contest = new Contest("100 near hits of 10 000 keys", threads)
+            IntFunction<Contest> withThreads = count -> new Contest("100 near hits of 10 000 keys", count)
                     .with("Caffeine", start -> {
                         for (int i = 0; i < NEAR_HITS; i++) {
                             Objects.requireNonNull(caffeine.getIfPresent(ids[(start + i) % CacheHits.ENTRIES]));
@@ -113,8 +115,10 @@ public final class CacheContests {
                                 throw new IllegalStateException("it was to be in memory");
                             }
                         }
-                    })
-                    .run(effort);
+                    });
+            // Many busy threads would leave the JIT compiler no CPU time, and the code would stay unoptimized.
+            withThreads.apply(1).run(new Effort(Duration.ofSeconds(4), 1, Duration.ofSeconds(1)));
+            Contest contest = withThreads.apply(threads).run(effort);
             report.raw(contest);
             report.add("near-hit", contest, "Redtier", "Caffeine", 0.6);
             report.addAllocation("near-hit-allocation", contest, "Redtier", "Caffeine");
