@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.util.function.Consumer;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**

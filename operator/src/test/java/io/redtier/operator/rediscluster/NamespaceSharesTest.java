@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
 import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,5 @@
 package io.redtier.benchmarks.caches;
 
-import java.util.function.IntFunction;
-import java.time.Duration;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import glide.api.GlideClient;
 import io.redtier.benchmarks.Contest;
@@ -17,11 +15,13 @@ import io.redtier.runtime.Cache;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Redtier;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import redis.clients.jedis.RedisClient;
 

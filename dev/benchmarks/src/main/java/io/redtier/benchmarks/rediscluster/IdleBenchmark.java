@@ -1,7 +1,5 @@
 package io.redtier.benchmarks.rediscluster;
 
-import java.util.Locale;
-import java.util.ArrayList;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -9,8 +7,10 @@ import io.redtier.benchmarks.figures.Figure;
 import io.redtier.benchmarks.figures.Figures;
 import io.redtier.benchmarks.operator.OperatorProcess;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +49,9 @@ public final class IdleBenchmark implements Callable<Integer> {
     @Option(names = "--seconds", description = "For how long CPU time is measured.")
     private int seconds = 60;
 
-    @Option(names = "--only", description = "operator: probes the pods rarely, and measures three operator processes in turn.")
+    @Option(
+            names = "--only",
+            description = "operator: probes the pods rarely, and measures three operator processes in turn.")
     private String only;
 
     @Mixin
@@ -83,25 +85,25 @@ public final class IdleBenchmark implements Callable<Integer> {
                     (System.nanoTime() - created) / 1e9,
                     "s"));
             if (only == null) {
- measureAll();
-} else {
- measureOperator();
-}
+                measureAll();
+            } else {
+                measureOperator();
+            }
         }
         figures.write();
         return 0;
     }
 
     private void measureAll() throws Exception {
-            for (int number = 0; number < EXPORTERS; number++) {
-                clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
-            }
-            operator.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
-            operator.awaitQuiet();
-            Thread.sleep(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS));
-            int nodes = pods("redis").size() + pods("sentinel").size();
-            upkeep(nodes);
-            roundTrips(nodes);
+        for (int number = 0; number < EXPORTERS; number++) {
+            clusters.merge(number, "{\"spec\": {\"exporter\": {\"enabled\": true}}}");
+        }
+        operator.await(EXPORTERS + " exporters are ready", () -> exporters().size() == EXPORTERS);
+        operator.awaitQuiet();
+        Thread.sleep(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS));
+        int nodes = pods("redis").size() + pods("sentinel").size();
+        upkeep(nodes);
+        roundTrips(nodes);
     }
 
     /** Reports the median of several processes, which share the RedisClusters because creating these takes longest. */
