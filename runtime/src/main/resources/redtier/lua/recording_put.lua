@@ -17,5 +17,6 @@ if type(info) == 'string' and info:find('maxmemory_policy:noeviction', 1, true) 
   end
 end
 redis.call('HSET', KEYS[1], 'start', ARGV[1], 'bytes', bytes, ARGV[3], ARGV[4])
-redis.call('PEXPIRE', KEYS[1], string.format('%.0f', ARGV[2] - redis.call('TIME')[1] * 1000))
+local time = redis.call('TIME')
+redis.call('PEXPIRE', KEYS[1], string.format('%.0f', ARGV[2] - time[1] * 1000 - math.floor(time[2] / 1000)))
 return 1
