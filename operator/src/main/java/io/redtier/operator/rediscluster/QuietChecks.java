@@ -6,31 +6,34 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.status.DiscardReport;
+import io.redtier.operator.rediscluster.users.UserReconciliation;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Ends the reconciliation of an idle RedisCluster after the queries to its nodes, if their answers are the same. Thread-safe. */
 @Singleton
 final class QuietChecks {
 
-    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(15);
+    /** The longest time between complete reconciliations. */
+    private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final ObservationStep observation;
     private final DiscardReport discards;
+    private final UserReconciliation users;
+    private final ReferencedSecrets secrets;
     private final Clock clock;
     private final ReconciliationPace pace;
-
-    /** Between complete reconciliations. Only these check users and passwords, so their interval is a multiple of this one. */
-    private final Duration interval;
-
     private final Slot<Idle> idle;
 
     /** @param versions of the RedisCluster and of its watched objects */
@@ -39,6 +42,8 @@ final class QuietChecks {
     QuietChecks(
             ObservationStep observation,
             DiscardReport discards,
+            UserReconciliation users,
+            ReferencedSecrets secrets,
             ClusterMemory memory,
             Clock clock,
             OperatorConfig config) {
@@ -47,8 +52,8 @@ final class QuietChecks {
         this.clock = clock;
         this.pace = new ReconciliationPace(
                 config.rediscluster().resync(), config.rediscluster().retry());
-        Duration half = config.rediscluster().usersResync().dividedBy(2);
-        this.interval = half.compareTo(LONGEST_INTERVAL) < 0 ? half : LONGEST_INTERVAL;
+        this.users = users;
+        this.secrets = secrets;
         this.idle = memory.slot();
     }
 
@@ -63,7 +68,7 @@ final class QuietChecks {
             return;
         }
         pass.quiet = last.period();
-        if (!last.period().allowsShortCheck(clock.instant(), interval)) {
+        if (!last.period().allowsShortCheck(clock.instant(), INTERVAL)) {
             return;
         }
         NodeAnswers answers = observation.repeat(pass.cluster, last.answers(), pass.context);
@@ -80,7 +85,10 @@ final class QuietChecks {
     void rememberIfIdle(Reconciliation pass) {
         if (didNothing(pass) && needsNoPolling(pass)) {
             NodeAnswers answers = pass.observed.answers();
-            QuietPeriod period = QuietPeriod.after(pass.quiet, answers.summary(), clock.instant());
+            List<Instant> timers = Stream.concat(
+                            users.nextCheck(pass.cluster).stream(), secrets.nextRead(pass.cluster).stream())
+                    .toList();
+            QuietPeriod period = QuietPeriod.after(pass.quiet, answers.summary(), clock.instant(), timers);
             idle.put(pass.cluster.getMetadata().getUid(), new Idle(pass.versions, answers, period));
         }
     }

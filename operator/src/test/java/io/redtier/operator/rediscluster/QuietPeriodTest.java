@@ -23,7 +23,7 @@ class QuietPeriodTest {
                     || !period.allowsShortCheck(now, INTERVAL)
                     || !period.state().equals(state.apply(second))) {
                 seconds.add(second);
-                period = QuietPeriod.after(period, state.apply(second), now);
+                period = QuietPeriod.after(period, state.apply(second), now, List.of());
             }
         }
         return seconds;
@@ -42,11 +42,21 @@ class QuietPeriodTest {
 
     @Test
     void aClockThatStepsBackDoesNotPostponeTheCompleteReconciliation() {
-        QuietPeriod period = new QuietPeriod("same", Instant.ofEpochSecond(1000), Instant.ofEpochSecond(2000));
+        QuietPeriod period =
+                new QuietPeriod("same", Instant.ofEpochSecond(1000), Instant.ofEpochSecond(2000), List.of());
 
         assertThat(period.allowsShortCheck(Instant.ofEpochSecond(2003), INTERVAL))
                 .isTrue();
         assertThat(period.allowsShortCheck(Instant.ofEpochSecond(1500), INTERVAL))
                 .isFalse();
+    }
+
+    @Test
+    void aCheckOfUsersOrSecretsThatIsDueDoesNotWaitForTheInterval() {
+        QuietPeriod period =
+                new QuietPeriod("same", Instant.EPOCH, Instant.ofEpochSecond(27), List.of(Instant.ofEpochSecond(31)));
+
+        assertThat(period.allowsShortCheck(Instant.ofEpochSecond(30), INTERVAL)).isTrue();
+        assertThat(period.allowsShortCheck(Instant.ofEpochSecond(33), INTERVAL)).isFalse();
     }
 }

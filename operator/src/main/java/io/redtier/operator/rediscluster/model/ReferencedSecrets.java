@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
@@ -62,6 +63,14 @@ public class ReferencedSecrets {
                         : new Readings(generation, now, new ConcurrentHashMap<>()));
         return readings.byName()
                 .computeIfAbsent(name, any -> reader.apply(cluster.getMetadata().getNamespace(), any));
+    }
+
+    /** Returns when the Secrets of a RedisCluster are read again; empty if its spec has not needed any. */
+    public Optional<Instant> nextRead(RedisCluster cluster) {
+        return Optional.ofNullable(byCluster.get(cluster.getMetadata().getUid()))
+                .filter(last ->
+                        Objects.equals(last.generation(), cluster.getMetadata().getGeneration()))
+                .map(last -> last.since().plus(every));
     }
 
     /**

@@ -214,6 +214,11 @@ public class UserReconciliation {
                 || !last.at().plus(lookEvery).isAfter(clock.instant());
     }
 
+    /** Returns when the nodes are asked for their users again; empty if they were never asked. */
+    public Optional<Instant> nextCheck(RedisCluster cluster) {
+        return Optional.ofNullable(state(cluster).last).map(last -> last.at().plus(lookEvery));
+    }
+
     /**
      * Brings the users of all nodes up to date.
      *
