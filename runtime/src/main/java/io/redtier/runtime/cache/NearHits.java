@@ -3,7 +3,6 @@ package io.redtier.runtime.cache;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +48,8 @@ public final class NearHits {
     }
 
     private Count register(String cache) {
-        Tags tags = Tags.of("cache", cache, "result", "near_hit");
+        // The overloads for Tags are missing in the Micrometer of Spring Boot 3.
+        String[] tags = {"cache", cache, "result", "near_hit"};
         LongAdder hits = new LongAdder();
         FunctionCounter.builder(CacheMeters.CALLS, hits, LongAdder::sum)
                 .tags(tags)
