@@ -57,7 +57,7 @@ final class QuietChecks {
         this.idle = memory.slot();
     }
 
-    /** Must be the first step, so that an object that changes during the reconciliation counts as changed in the next one. */
+    /** Precedes the first step, so that an object that changes during the reconciliation counts as changed in the next one. */
     void endIfUnchanged(Reconciliation pass) {
         String uid = pass.cluster.getMetadata().getUid();
         pass.versions = List.of(pass.cluster.getMetadata().getResourceVersion(), AppliedInputs.versions(pass.context));
@@ -81,9 +81,9 @@ final class QuietChecks {
         pass.result = UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(pace.untilBatch(clock.millis()));
     }
 
-    /** Follows the last step. */
+    /** Follows the last step. A reconciliation that has ended early has no state. */
     void rememberIfIdle(Reconciliation pass) {
-        if (didNothing(pass) && needsNoPolling(pass)) {
+        if (pass.state != null && didNothing(pass) && needsNoPolling(pass)) {
             NodeAnswers answers = pass.observed.answers();
             List<Instant> timers = Stream.concat(
                             users.nextCheck(pass.cluster).stream(), secrets.nextRead(pass.cluster).stream())

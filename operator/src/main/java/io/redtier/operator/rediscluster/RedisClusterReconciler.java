@@ -140,7 +140,6 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     RedisClusterReconciler(
             StepRunner runner,
-            QuietChecks quiet,
             SpecSteps spec,
             NodeSteps nodes,
             ResourceStep resources,
@@ -151,7 +150,6 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.runner = runner;
         this.nodes = nodes;
         this.steps = List.of(
-                quiet::endIfUnchanged,
                 nodes::ignoreSentinelsIfPaused,
                 spec::adoptObjects,
                 spec::recallSourceRecord,
@@ -182,10 +180,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 features::followSource,
                 plan::execute,
                 nodes::listenToSentinels,
-                pass -> {
-                    status.writeStatus(pass);
-                    quiet.rememberIfIdle(pass);
-                });
+                status::writeStatus);
     }
 
     @Override

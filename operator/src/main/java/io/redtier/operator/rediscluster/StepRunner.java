@@ -37,6 +37,7 @@ final class StepRunner {
 
     private final SentinelEventSource sentinels;
     private final StatusReport report;
+    private final QuietChecks quiet;
     private final NamespaceShares shares;
     private final Slot<LastResults> results;
     private final Slot<Boolean> hasObserved;
@@ -44,10 +45,12 @@ final class StepRunner {
     StepRunner(
             SentinelEventSource sentinels,
             StatusReport report,
+            QuietChecks quiet,
             ClusterMemory memory,
             @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
         this.sentinels = sentinels;
         this.report = report;
+        this.quiet = quiet;
         this.shares = new NamespaceShares(threads, sentinels::trigger);
         this.results = memory.slot();
         this.hasObserved = memory.slot();
@@ -85,6 +88,7 @@ final class StepRunner {
                     LastResults last =
                             results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
                     Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
+                    quiet.endIfUnchanged(pass);
                     for (int i = 0; pass.result == null; i++) {
                         try {
                             steps.get(i).accept(pass);
@@ -93,6 +97,7 @@ final class StepRunner {
                             resource.setStatus(pass.cluster.getStatus());
                         }
                     }
+                    quiet.rememberIfIdle(pass);
                     if (context.getPrimaryCache()
                             .get(ResourceID.fromResource(resource))
                             .isEmpty()) {
