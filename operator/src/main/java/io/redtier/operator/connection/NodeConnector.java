@@ -31,7 +31,6 @@ public class NodeConnector {
     private final Fence fence;
     private final AddressRule addresses;
     private final ServerGuard guard;
-    private final TlsSockets tlsSockets = new TlsSockets();
 
     @Inject
     public NodeConnector(OperatorConfig config, Fence fence, ServerGuard guard) {
@@ -141,8 +140,8 @@ public class NodeConnector {
         try (plain) {
             plain.connect(new InetSocketAddress(node.getHost(), node.getPort()), (int) connectTimeout.toMillis());
             plain.setSoTimeout((int) readTimeout.toMillis());
-            SSLSocket socket =
-                    (SSLSocket) tlsSockets.factory(tls).createSocket(plain, node.getHost(), node.getPort(), true);
+            SSLSocket socket = (SSLSocket) new NodeSocketFactory(tls::authorities, tls::identity, tls.host())
+                    .createSocket(plain, node.getHost(), node.getPort(), true);
             socket.startHandshake();
             return (X509Certificate) socket.getSession().getPeerCertificates()[0];
         }
@@ -178,7 +177,7 @@ public class NodeConnector {
                         .sslParameters(NodeSocketFactory.verification());
             } else {
                 config.ssl(true)
-                        .sslSocketFactory(tlsSockets.factory(with))
+                        .sslSocketFactory(new NodeSocketFactory(with::authorities, with::identity, with.host()))
                         .sslParameters(NodeSocketFactory.verification());
             }
         });

@@ -68,13 +68,6 @@ public final class NodeSocketFactory extends SSLSocketFactory {
         return new NodeSocketFactory(() -> "", () -> "", endpoint, true);
     }
 
-    /** Returns a factory for certificates that are already parsed. It shares no TLS session with another factory. */
-    public static NodeSocketFactory of(PemContext.Managers certificates, String host) throws IOException {
-        NodeSocketFactory factory = new NodeSocketFactory(() -> "", host);
-        factory.last = new Trust("", "", certificates.newContext());
-        return factory;
-    }
-
     /** Parameters by which Java compares the certificate with the host. */
     public static SSLParameters verification() {
         SSLParameters parameters = new SSLParameters();

@@ -1,19 +1,34 @@
 package io.redtier.runtime.tls;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS by certificates in PEM, as Secrets have them. Stateless. */
+/** TLS by certificates in PEM, as Secrets have them. Thread-safe. */
 public final class PemContext {
+
+    /**
+     * A key store costs more to build than a connection. Contexts are not shared, because a resumed session would hide which
+     * certificates a node presents and trusts now.
+     */
+    private static final Cache<List<String>, Managers> PARSED = Caffeine.newBuilder()
+            .maximumSize(1000)
+            .expireAfterAccess(Duration.ofMinutes(10))
+            .executor(Runnable::run)
+            .build();
 
     private PemContext() {}
 
@@ -27,18 +42,27 @@ public final class PemContext {
         return managers(authorities, identity).newContext();
     }
 
-    /** Parses certificates for any number of contexts. The arguments are those of {@link #of}. */
-    public static Managers managers(String authorities, String identity) throws IOException {
+    static Managers managers(String authorities, String identity) throws IOException {
+        try {
+            return PARSED.get(List.of(authorities, identity), absent -> parse(authorities, identity));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static Managers parse(String authorities, String identity) {
         try {
             return new Managers(
                     identity.isEmpty() ? null : PemIdentity.read(identity).keyManagers(), trust(authorities));
         } catch (GeneralSecurityException e) {
-            throw unusable(e);
+            throw new UncheckedIOException(unusable(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    /** Parsed certificates. Their key store costs more to build than a connection. Immutable. */
-    public static final class Managers {
+    /** Parsed certificates. Immutable. */
+    static final class Managers {
 
         private final KeyManager[] keys;
         private final TrustManager[] trust;
