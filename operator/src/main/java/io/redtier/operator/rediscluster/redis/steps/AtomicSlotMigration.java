@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.runtime.protocol.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +63,12 @@ final class AtomicSlotMigration {
             return state.equals("failed") || state.equals("cancelled");
         }
 
+        boolean hasSucceeded() {
+            return state.equals("success");
+        }
+
         boolean runs() {
-            return !hasFailed() && !state.equals("success");
+            return !hasFailed() && !hasSucceeded();
         }
     }
 
@@ -81,6 +87,10 @@ final class AtomicSlotMigration {
         if (last.filter(Migration::hasFailed).filter(this::isRecent).isPresent()) {
             return false;
         }
+        if (last.filter(Migration::hasSucceeded).isPresent() && hasHandedOver()) {
+            // It has ended since the plan was made. The next plan has the remaining slots.
+            return true;
+        }
         if (last.filter(Migration::runs).isEmpty() && !begin()) {
             return false;
         }
@@ -90,6 +100,17 @@ final class AtomicSlotMigration {
                         "The atomic slot migration from %s to %s has failed: %s",
                         step.from().pod(), step.to().pod(), failed.message()));
         return last.filter(Migration::hasFailed).isEmpty();
+    }
+
+    private boolean hasHandedOver() {
+        return ownSlots(to).without(ownSlots(from)).intersects(step.slots());
+    }
+
+    private static Slots ownSlots(Jedis node) {
+        return ClusterNode.self(ClusterNode.parseAll(node.clusterNodes()))
+                .map(ClusterNode::slots)
+                .map(Slots::parseAll)
+                .orElse(Slots.NONE);
     }
 
     private static boolean isOffered(Jedis node) {

@@ -110,6 +110,8 @@ class AtomicSlotMigrationIT {
             from.configSet("rdb-key-save-delay", "0");
             from.sendCommand(Command.BGSAVE, "CANCEL");
             shards.execute(move);
+            // A migration can end between a plan and its execution.
+            shards.execute(move);
         }
         assertThat(migrations(source)).singleElement().satisfies(one -> assertThat(one)
                 .containsEntry("state", "success"));
