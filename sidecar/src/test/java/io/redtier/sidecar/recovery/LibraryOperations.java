@@ -124,7 +124,7 @@ final class LibraryOperations implements AutoCloseable {
             try (LockHandle held = first.acquire(key)) {
                 second.tryAcquire(key).ifPresent(wrong -> {
                     wrong.close();
-                    throw new AssertionError("two instances hold the lock");
+                    throw new AssertionError(held.isHeld() ? "two instances hold the lock" : "the lease was lost");
                 });
                 assertThat(held.isHeld()).as("held").isTrue();
             }

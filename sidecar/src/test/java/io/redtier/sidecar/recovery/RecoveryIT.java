@@ -29,8 +29,9 @@ class RecoveryIT {
 
     private static final long FIRST_SEED = Long.getLong("recovery.seed", QUICK_SEED);
     private static final int SEEDS = Integer.getInteger("recovery.seeds", Tier.isFull() ? 12 : 1);
-    private static final int PARALLEL = Integer.getInteger("recovery.parallel", 3);
     private static final boolean TLS = Boolean.getBoolean("recovery.tls");
+    /** The handshakes of several seeds would saturate two CPUs. */
+    private static final int PARALLEL = Integer.getInteger("recovery.parallel", TLS ? 1 : 3);
 
     /** For the classes that only failures load. */
     private static final long FIXED_HEAP_GROWTH = 2 << 20;
