@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
@@ -25,6 +26,12 @@ public final class NodeSocketFactory extends SSLSocketFactory {
     private static final Pattern HOST_NAME =
             Pattern.compile("(?i)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
+    /**
+     * Java links each TLS session to the session that resumes it, so one open connection would keep the sessions of all
+     * later connections in memory. A new context ends that chain, at the cost of a full handshake.
+     */
+    private static final int CONNECTIONS_PER_CONTEXT = 32;
+
     private final Supplier<String> authorities;
     private final Supplier<String> identity;
     private final String host;
@@ -32,7 +39,7 @@ public final class NodeSocketFactory extends SSLSocketFactory {
     private volatile Trust last;
 
     /** What was made of some certificates. */
-    private record Trust(String authorities, String identity, SSLContext context) {}
+    private record Trust(String authorities, String identity, SSLContext context, AtomicInteger connections) {}
 
     /** For a client that shows no certificate of its own. */
     public NodeSocketFactory(Supplier<String> authorities, String host) {
@@ -140,9 +147,11 @@ public final class NodeSocketFactory extends SSLSocketFactory {
         String own = identity.get();
         Trust trust = last;
         if (trust == null
+                || trust.connections().incrementAndGet() > CONNECTIONS_PER_CONTEXT
                 || !trust.authorities().equals(now)
                 || !trust.identity().equals(own)) {
-            trust = new Trust(now, own, publicCas ? PemContext.withPublicCas() : PemContext.of(now, own));
+            SSLContext context = publicCas ? PemContext.withPublicCas() : PemContext.of(now, own);
+            trust = new Trust(now, own, context, new AtomicInteger(1));
             last = trust;
         }
         return trust.context();
