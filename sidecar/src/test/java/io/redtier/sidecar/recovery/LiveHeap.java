@@ -11,6 +11,9 @@ import javax.management.ObjectName;
 /** The bytes of the objects that survive a full garbage collection, by class. */
 record LiveHeap(Map<String, Long> bytes) {
     static LiveHeap measure() throws JMException {
+        // On Java 17, a closed TLS socket has a finalizer, so it survives the first collection with its buffers.
+        System.gc();
+        System.runFinalization();
         String histogram = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),
