@@ -10,10 +10,21 @@ import javax.management.ObjectName;
 
 /** The bytes of the objects that survive a full garbage collection, by class. */
 record LiveHeap(Map<String, Long> bytes) {
+    /**
+     * Returns the smallest of three measurements. On Java 17, a closed TLS socket survives with its buffers until its
+     * finalizer has run, which another thread schedules some time after a collection.
+     */
     static LiveHeap measure() throws JMException {
-        // On Java 17, a closed TLS socket has a finalizer, so it survives the first collection with its buffers.
-        System.gc();
-        System.runFinalization();
+        LiveHeap smallest = collect();
+        for (int i = 0; i < 2; i++) {
+            System.runFinalization();
+            LiveHeap next = collect();
+            smallest = next.total() < smallest.total() ? next : smallest;
+        }
+        return smallest;
+    }
+
+    private static LiveHeap collect() throws JMException {
         String histogram = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),
