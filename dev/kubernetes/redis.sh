@@ -100,9 +100,10 @@ answers() { [ "$(redis "$1" <<<PING)" = PONG ]; }
 write_keys() { expect "keys written to $1" "$(seq "$2" | sed 's/.*/SET key-& value-&/' | redis "$1" | grep -cx OK)" "$2"; }
 has_keys() { [ "$(seq "$2" | sed 's/^/GET key-/' | redis "$1" | grep '^value-')" = "$(seq -f value-%g "$2")" ]; }
 
-# expect_keys NAME COUNT: the Service may need a moment to follow a failover.
+# expect_keys NAME COUNT: the Service may need a moment to follow a failover, and Cluster nodes to learn each other's addresses.
+# A client that is redirected to a former address hangs for 60 s, so the limit leaves time for another attempt.
 expect_keys() {
-  until_true 30 has_keys "$@" || untrue "$1 lacks some of its $2 keys; key-1 is: $(redis "$1" <<<'GET key-1' 2>&1)"
+  until_true 90 has_keys "$@" || untrue "$1 lacks some of its $2 keys; key-1 is: $(redis "$1" <<<'GET key-1' 2>&1)"
   seen "$1 has all $2 keys"
 }
 
