@@ -35,7 +35,6 @@ import redis.clients.jedis.params.SetParams;
 /** Backups from kubectl apply to a new RedisCluster with the data. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
-@Slow
 class BackupIT {
 
     private static final String SENTINEL = """
@@ -53,6 +52,32 @@ class BackupIT {
     }
 
     @Test
+    void aBackupRestoresTheDataOfADeletedRedisCluster() {
+        String namespace = "backup-standalone";
+        String spec = "mode: Standalone\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi}\n";
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, spec)) {
+            volume(namespace);
+            shop.awaitHealthy();
+            try (Jedis jedis = shop.connect("shop")) {
+                jedis.set("key", "value");
+            }
+            backup(namespace, "one", "backups");
+            assertThat(awaitEnd(namespace, "one"))
+                    .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
+                    .containsExactly(BackupPhase.Succeeded, 1L);
+        }
+        try (ClusterUnderTest shop =
+                new ClusterUnderTest(kubernetes, namespace, spec + "restoreFrom: {backup: one}\n")) {
+            shop.awaitHealthy();
+            shop.awaitCondition("Restored", "True", "Restored");
+            try (Jedis jedis = shop.connect("shop")) {
+                assertThat(jedis.get("key")).isEqualTo("value");
+            }
+        }
+    }
+
+    @Test
+    @Slow
     void aRedisClusterWithTlsComesBackWithAllThatItHad() {
         String namespace = "backup-tls";
         String spec = SENTINEL + "tls: {enabled: true}\n";
@@ -120,6 +145,7 @@ class BackupIT {
 
     /** The Job is planned for three shards; its attempts fail for a full volume until there are four. */
     @Test
+    @Slow
     void aRetrySeesANewShardAndARestoreIntoFewerShardsNeedsApproval() {
         String namespace = "backup-shards";
         String three =
@@ -171,6 +197,7 @@ class BackupIT {
 
     /** Neither keeps the RedisCluster from serving. */
     @Test
+    @Slow
     void aFullVolumeAndAStorageThatNeverAnswersAreSaid() throws IOException {
         String namespace = "backup-fails";
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -233,6 +260,7 @@ class BackupIT {
 
     /** A backup each minute, of which one is kept. */
     @Test
+    @Slow
     void theScheduleMakesThemAndKeepsAsManyAsItSays() {
         String namespace = "backup-schedule";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, SENTINEL + """
