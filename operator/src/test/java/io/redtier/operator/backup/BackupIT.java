@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.crds.backup.BackupPhase;
@@ -22,10 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -45,6 +44,12 @@ class BackupIT {
             """;
 
     EmbeddedCluster kubernetes;
+    private BackupClient backups;
+
+    @BeforeEach
+    void connect() {
+        backups = new BackupClient(kubernetes);
+    }
 
     @AfterEach
     void theOperatorDoesOnlyWhatItsChartGrants() {
@@ -56,13 +61,13 @@ class BackupIT {
         String namespace = "backup-standalone";
         String spec = "mode: Standalone\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, spec)) {
-            volume(namespace);
+            backups.volume(namespace);
             shop.awaitHealthy();
             try (Jedis jedis = shop.connect("shop")) {
                 jedis.set("key", "value");
             }
-            backup(namespace, "one", "backups");
-            assertThat(awaitEnd(namespace, "one"))
+            backups.create(namespace, "one", "backups");
+            assertThat(backups.awaitEnd(namespace, "one"))
                     .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
                     .containsExactly(BackupPhase.Succeeded, 1L);
         }
@@ -82,7 +87,7 @@ class BackupIT {
         String namespace = "backup-tls";
         String spec = SENTINEL + "tls: {enabled: true}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, spec)) {
-            volume(namespace);
+            backups.volume(namespace);
             shop.awaitHealthy();
             try (Jedis jedis = shop.connect("shop")) {
                 jedis.set("key", "value");
@@ -92,8 +97,8 @@ class BackupIT {
                 jedis.functionLoad("#!lua name=own\nredis.register_function('f', function() return 7 end)");
                 assertThat(jedis.waitReplicas(2, 10_000)).isEqualTo(2);
             }
-            backup(namespace, "one", "backups");
-            RedisBackupStatus status = awaitEnd(namespace, "one");
+            backups.create(namespace, "one", "backups");
+            RedisBackupStatus status = backups.awaitEnd(namespace, "one");
             assertThat(status.getPhase()).as("%s", status.getConditions()).isEqualTo(BackupPhase.Succeeded);
             assertThat(status.getKeys()).isEqualTo(3);
             assertThat(status.getReadableBy()).isEqualTo("Redis 7.0");
@@ -151,7 +156,7 @@ class BackupIT {
         String three =
                 "mode: Cluster\nshards: 3\nreplicas: 0\nversion: \"7.0\"\nmemory: {maxMemory: 48Mi, policy: allkeys-lru}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, three)) {
-            volume(namespace, "small", "storageClassName: limited, resources: {requests: {storage: 5Mi}}");
+            backups.volume(namespace, "small", "storageClassName: limited, resources: {requests: {storage: 5Mi}}");
             shop.awaitHealthy();
             try (RedisClusterClient client = RedisClusterClient.builder()
                     .nodes(Set.of(new HostAndPort(shop.address("shop"), 6379)))
@@ -165,16 +170,16 @@ class BackupIT {
                 byte[] noise = new byte[6 << 20];
                 new Random(1).nextBytes(noise);
                 client.set("noise".getBytes(StandardCharsets.UTF_8), noise);
-                backup(namespace, "one", "small");
+                backups.create(namespace, "one", "small");
                 await("an attempt fails").atMost(ClusterUnderTest.PATIENCE).until(() -> String.valueOf(
-                                status(namespace, "one").getConditions())
+                                backups.status(namespace, "one").getConditions())
                         .contains("retrying after an error"));
                 shop.apply(three.replace("shards: 3", "shards: 4"));
                 await("the Job is replaced").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(4)
-                        .equals(status(namespace, "one").getShards()));
+                        .equals(backups.status(namespace, "one").getShards()));
                 client.del("noise");
             }
-            assertThat(awaitEnd(namespace, "one"))
+            assertThat(backups.awaitEnd(namespace, "one"))
                     .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
                     .containsExactly(BackupPhase.Succeeded, 1000L);
         }
@@ -209,13 +214,13 @@ class BackupIT {
                           destination:
                             s3: {bucket: backups, endpoint: "http://127.0.0.1:%s", secretRef: {name: login}}
                         """.formatted(silent.getLocalPort()))) {
-            apply("""
+            backups.apply("""
                     apiVersion: v1
                     kind: Secret
                     metadata: {name: login, namespace: %s, labels: {redtier.io/use: allowed}}
                     stringData: {AWS_ACCESS_KEY_ID: a, AWS_SECRET_ACCESS_KEY: b}
                     """.formatted(namespace));
-            volume(namespace, "small", "storageClassName: limited, resources: {requests: {storage: 5Mi}}");
+            backups.volume(namespace, "small", "storageClassName: limited, resources: {requests: {storage: 5Mi}}");
             shop.awaitHealthy();
             try (Jedis jedis = shop.connect("shop")) {
                 byte[] noise = new byte[20 << 20];
@@ -223,26 +228,27 @@ class BackupIT {
                 jedis.set("noise".getBytes(StandardCharsets.UTF_8), noise);
                 jedis.waitReplicas(2, 20_000);
             }
-            apply("""
+            backups.apply("""
                     apiVersion: redtier.io/v1alpha1
                     kind: RedisBackup
                     metadata: {name: slow, namespace: %s}
                     spec: {clusterRef: {name: shop}}
                     """.formatted(namespace));
             await("it says how far it is").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                            status(namespace, "slow").getProgress())
+                            backups.status(namespace, "slow").getProgress())
                     .isEqualTo("0 of 1 snapshots stored, 0 bytes read"));
-            backup(namespace, "large", "small");
+            backups.create(namespace, "large", "small");
 
             await("the volume is full, which is said while it is tried again")
                     .atMost(ClusterUnderTest.PATIENCE)
-                    .untilAsserted(() -> assertThat(status(namespace, "large").getConditions())
-                            .filteredOn(condition -> condition.getType().equals("Verified"))
-                            .singleElement()
-                            .extracting(Condition::getMessage)
-                            .asString()
-                            .contains("retrying after an error: the backup volume is full; expand it"));
-            RedisBackupStatus slow = awaitEnd(namespace, "slow");
+                    .untilAsserted(
+                            () -> assertThat(backups.status(namespace, "large").getConditions())
+                                    .filteredOn(condition -> condition.getType().equals("Verified"))
+                                    .singleElement()
+                                    .extracting(Condition::getMessage)
+                                    .asString()
+                                    .contains("retrying after an error: the backup volume is full; expand it"));
+            RedisBackupStatus slow = backups.awaitEnd(namespace, "slow");
             assertThat(slow.getProgress()).isNull();
             assertThat(slow.getConditions()).extracting(Condition::getType).containsExactly("Verified", "Stalled");
             assertThat(slow.getConditions()).allSatisfy(condition -> {
@@ -270,18 +276,18 @@ class BackupIT {
                   retention: {count: 1}
                   destination: {pvc: {claimName: backups}}
                 """)) {
-            volume(namespace);
+            backups.volume(namespace);
             shop.awaitHealthy();
             String first = await("the first backup")
                     .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> succeeded(namespace), names -> !names.isEmpty())
+                    .until(() -> backups.succeeded(namespace), names -> !names.isEmpty())
                     .get(0);
             shop.awaitCondition("BackupHealthy", "True", "Verified");
 
             await("the second one takes its place")
                     .atMost(ClusterUnderTest.PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(succeeded(namespace)).hasSize(1).doesNotContain(first));
+                    .untilAsserted(() ->
+                            assertThat(backups.succeeded(namespace)).hasSize(1).doesNotContain(first));
             assertThat(shop.status().getLastBackup().getKeys()).isZero();
         }
     }
@@ -295,59 +301,5 @@ class BackupIT {
                     .hasValueSatisfying(text -> assertThat(text).contains(message));
             assertThat(shop.condition("Ready")).map(Condition::getStatus).contains("False");
         }
-    }
-
-    private void volume(String namespace) {
-        volume(namespace, "backups", "resources: {requests: {storage: 1Gi}}");
-    }
-
-    private void volume(String namespace, String name, String spec) {
-        apply("""
-                apiVersion: v1
-                kind: PersistentVolumeClaim
-                metadata: {name: %s, namespace: %s, labels: {redtier.io/use: allowed}}
-                spec: {accessModes: [ReadWriteOnce], %s}
-                """.formatted(name, namespace, spec));
-    }
-
-    private void backup(String namespace, String name, String volume) {
-        apply("""
-                apiVersion: redtier.io/v1alpha1
-                kind: RedisBackup
-                metadata: {name: %s, namespace: %s}
-                spec: {clusterRef: {name: shop}, destination: {pvc: {claimName: %s}}}
-                """.formatted(name, namespace, volume));
-    }
-
-    private void apply(String yaml) {
-        kubernetes.client().resource(yaml).serverSideApply();
-    }
-
-    private RedisBackupStatus awaitEnd(String namespace, String name) {
-        return await("the backup ends")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(
-                        () -> status(namespace, name),
-                        status ->
-                                status.getPhase() == BackupPhase.Succeeded || status.getPhase() == BackupPhase.Failed);
-    }
-
-    private RedisBackupStatus status(String namespace, String name) {
-        return Optional.ofNullable(kubernetes
-                        .client()
-                        .resources(RedisBackup.class)
-                        .inNamespace(namespace)
-                        .withName(name)
-                        .get()
-                        .getStatus())
-                .orElseGet(RedisBackupStatus::new);
-    }
-
-    private List<String> succeeded(String namespace) {
-        return kubernetes.client().resources(RedisBackup.class).inNamespace(namespace).list().getItems().stream()
-                .filter(backup -> Retention.is(backup, BackupPhase.Succeeded))
-                .map(HasMetadata::getMetadata)
-                .map(metadata -> metadata.getName())
-                .toList();
     }
 }
