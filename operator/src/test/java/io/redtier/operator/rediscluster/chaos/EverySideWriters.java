@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.chaos;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,7 @@ final class EverySideWriters implements AutoCloseable {
     private final String password;
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final Map<String, Long> lastSuccess = new ConcurrentHashMap<>();
+    private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final List<Client> clients;
     private final ScheduledExecutorService threads;
@@ -80,6 +82,11 @@ final class EverySideWriters implements AutoCloseable {
     /** Returns the time since which an app could not write to some part of the keys. */
     long failingSince() {
         return lastSuccess.values().stream().min(Long::compare).orElseThrow();
+    }
+
+    /** Returns the last error of each client, with its time. */
+    Map<String, String> lastErrors() {
+        return Map.copyOf(lastErrors);
     }
 
     Jedis connect(String address) {
@@ -151,11 +158,13 @@ final class EverySideWriters implements AutoCloseable {
                 }
                 write(TAGS.get(turn++ % TAGS.size()));
             } catch (JedisDataException e) {
+                lastErrors.put(name, Instant.now() + " " + e.getMessage());
                 // An app reconnects, so that the Service can send it to another pod.
                 if (name.equals(SERVICE) || process == null) {
                     disconnect();
                 }
             } catch (RuntimeException e) {
+                lastErrors.put(name, Instant.now() + " " + e);
                 disconnect();
             }
         }
