@@ -70,6 +70,9 @@ class RollChaosIT {
                     Set<String> before = uids(shop);
                     shop.apply(mode.inMemory() + OTHER_TEMPLATE);
                     awaitReplaced(shop, before);
+                    shop.awaitHealthy(Trial.RECOVERY);
+                    // The slow pod may be the primary now, from which every key is read back.
+                    slow.end();
                 });
                 assertThat(slow.turns())
                         .as("times that the replica was stopped")

@@ -50,6 +50,11 @@ final class SlowPod implements AutoCloseable {
 
     @Override
     public void close() {
+        end();
+    }
+
+    /** Lets the pod run at its normal speed again. */
+    void end() {
         clock.shutdown();
         try {
             clock.awaitTermination(1, TimeUnit.MINUTES);

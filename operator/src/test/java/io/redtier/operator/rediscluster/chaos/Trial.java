@@ -36,7 +36,7 @@ final class Trial {
     private static final int ENOUGH = 100;
 
     /** The operator may have been killed, and the machine may be busy with other things. */
-    private static final Duration RECOVERY = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    static final Duration RECOVERY = ClusterUnderTest.PATIENCE.multipliedBy(3);
 
     private final ClusterUnderTest shop;
     private final Mode mode;
