@@ -116,14 +116,15 @@ class QueueMonitorMockTest {
                         assertThat(Instant.parse(time)).isBetween(Instant.now().minusSeconds(120), Instant.now()));
         assertThat(Serialization.asJson(shown)).doesNotContain(SECRET);
 
-        String version = policy().get().getMetadata().getResourceVersion();
+        world.condition(namespace, "mail", "Enforced", "NotReported");
+        String settled = Serialization.asJson(policy().get());
         Gauge age = world.metrics()
                 .get("redtier.policy.queue.age.seconds")
                 .tag("namespace", namespace)
                 .gauge();
         double before = age.value();
         await().atMost(Duration.ofSeconds(60)).until(() -> age.value() >= before + 2);
-        assertThat(policy().get().getMetadata().getResourceVersion()).isEqualTo(version);
+        assertThat(Serialization.asJson(policy().get())).isEqualTo(settled);
 
         policy().delete();
         world.eventually("the metrics are removed", () -> assertThat(world.metrics()
