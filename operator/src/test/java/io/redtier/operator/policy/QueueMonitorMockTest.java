@@ -11,6 +11,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.QueueRequestStatus;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.runtime.DoNotRetryException;
 import io.redtier.runtime.NewJob;
 import io.redtier.runtime.Queue;
@@ -59,6 +60,10 @@ class QueueMonitorMockTest {
     private void start(String name, int maxDeadLetters) throws IOException {
         namespace = name;
         world.objects().durableShop(name);
+        // Estimates of the memory usage would write the status at any time.
+        world.edit(
+                world.client().resources(RedisCluster.class).inNamespace(name).withName("redis"),
+                cluster -> cluster.getMetadata().getAnnotations().put("redtier.io/skip-usage-sampling", "true"));
         world.objects()
                 .cachePolicy(
                         name,
@@ -116,7 +121,6 @@ class QueueMonitorMockTest {
                         assertThat(Instant.parse(time)).isBetween(Instant.now().minusSeconds(120), Instant.now()));
         assertThat(Serialization.asJson(shown)).doesNotContain(SECRET);
 
-        world.condition(namespace, "mail", "Enforced", "NotReported");
         String settled = Serialization.asJson(policy().get());
         Gauge age = world.metrics()
                 .get("redtier.policy.queue.age.seconds")
