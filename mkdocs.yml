@@ -82,7 +82,10 @@ nav:
       - stored-formats.md
       - dev.md
       - embedded-cluster.md
+      - devcluster.md
       - real-cluster.md
+      - kubernetes-tests.md
+      - release.md
       - test-results.md
       - benchmarks.md
       - security-policy.md
@@ -93,13 +96,17 @@ extra:
     changelog.md: CHANGELOG.md
     security-policy.md: SECURITY.md
     dev.md: dev/README.md
+    devcluster.md: dev/devcluster/README.md
+    kubernetes-tests.md: dev/kubernetes/README.md
+    release.md: dev/release/README.md
     benchmarks.md: dev/benchmarks/README.md
     test-results.md: dev/test-results.md
     sample-app.md: sample-app/README.md
   # Factors for the search rank. Guides come before the pages that mention every feature.
   search_boost:
     0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,
-          changelog.md, benchmarks.md, test-results.md, contributing.md, architecture.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md]
+          changelog.md, benchmarks.md, test-results.md, contributing.md, architecture.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md,
+          devcluster.md, kubernetes-tests.md, release.md]
 
 validation:
   omitted_files: warn

@@ -1,4 +1,4 @@
-# A tag such as v1.0.0 publishes a release. docs/contributing.md lists the secrets that this workflow needs.
+# A tag such as v1.0.0 publishes a release. dev/release/README.md lists the secrets that this workflow needs.
 name: Release
 
 on:
