@@ -102,6 +102,7 @@ extra:
     benchmarks.md: dev/benchmarks/README.md
     test-results.md: dev/test-results.md
     sample-app.md: sample-app/README.md
+    patterns.md: sample-app/patterns.md
   # Factors for the search rank. Guides come before the pages that mention every feature.
   search_boost:
     0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # The second part of the scenario clients: long-running clients go through every operation, which generates the table of
-# docs/clients.md. Sourced by that scenario; run.sh describes the clients.
+# dev/test-results.md. Sourced by that scenario; run.sh describes the clients.
 
 CLUSTERS=(cache shards named one)
 declare -A WAYS=([one]=service [cache]='service sentinels' [shards]=cluster [named]=cluster)
@@ -175,9 +175,10 @@ for name in "${CLUSTERS[@]}"; do
   k delete pod "clients-$name" >/dev/null
 done
 
-step "The table of docs/clients.md"
+step "The table of dev/test-results.md"
 print_table | tee "$DEMO/client-table" | sed 's/^/      /'
 ! grep -q '|no$' "$RESULTS" || untrue "some clients did not write within $CLIENT_SECONDS s after Ready"
 if has_client celery_app.py && has_client phpredis.php && has_client redis-py.py && has_client ioredis.js && has_client application.properties; then
-  sed -i -e "/^<!-- operations -->$/,/^<!-- end of operations -->$/{/^|/d;}" -e "/^<!-- operations -->$/{n;r $DEMO/client-table" -e '}' "$page"
+  sed -i -e "/^<!-- operations -->$/,/^<!-- end of operations -->$/{/^|/d;}" -e "/^<!-- operations -->$/{n;r $DEMO/client-table" -e '}' \
+    "$ROOT/dev/test-results.md"
 fi

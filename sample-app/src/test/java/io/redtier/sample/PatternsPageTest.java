@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** docs/patterns.md shows code as it is: each stretch of lines stands in the file that is named above it. */
+/** patterns.md shows code as it is: each stretch of lines stands in the file that is named above it. */
 class PatternsPageTest {
-    private static final Path PAGE = Path.of("../docs/patterns.md");
+    private static final Path PAGE = Path.of("patterns.md");
     private static final List<Path> SOURCES = List.of(
             Path.of("src/main/java/io/redtier/sample"), Path.of("../quarkus/runtime/src/main/java/io/redtier/quarkus"));
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
