@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TracingIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest()
-            .withApplicationRoot(app -> app.addClasses(Traces.class, Endpoints.class))
+            .withApplicationRoot(app -> app.addClasses(Traces.class, Endpoints.class, RealRedis.class))
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-opentelemetry", Version.getVersion())))
             .overrideConfigKey("quarkus.otel.traces.exporter", "none")
             .overrideConfigKey("redtier.command-timeout", "10s")
