@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardsHealth;
@@ -79,7 +80,8 @@ public final class LocalShards implements AutoCloseable {
                 .atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(50))
                 // A node that has not heard of another yet refuses to name it; the operator tries again then, too.
-                .ignoreExceptionsInstanceOf(JedisDataException.class)
+                // It also plans again if the nodes have held their own election since the plan was made.
+                .ignoreExceptionsMatching(e -> e instanceof JedisDataException || e instanceof StalePlanException)
                 .untilAsserted(() -> {
                     reconcile();
                     assertThat(plan()).isEqualTo(new Plan(Optional.empty(), List.of(), List.of()));
