@@ -15,6 +15,7 @@ import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.ConfiguredRedis;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +47,7 @@ class Ipv6ServersIT {
     private static final String HOST = "::1";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final List<Process> servers = new ArrayList<>();
+    private final List<ConfiguredRedis> servers = new ArrayList<>();
     private Transport transport = Transport.PLAIN;
 
     @TempDir
@@ -59,7 +60,7 @@ class Ipv6ServersIT {
 
     @AfterEach
     void stop() {
-        servers.forEach(server -> server.destroyForcibly().onExit().join());
+        servers.forEach(ConfiguredRedis::close);
     }
 
     @Test
@@ -144,20 +145,7 @@ class Ipv6ServersIT {
     /** Starts a server on {@code ::1} alone, and returns its port. */
     private int start(String directives, String... options) throws IOException {
         int port = freePort();
-        Path file = Files.writeString(
-                directory.resolve(port + ".conf"),
-                "port %s\nbind %s\ndir %s\n%s\n".formatted(port, HOST, directory, directives));
-        List<String> command = new ArrayList<>(List.of("redis-server", file.toString()));
-        command.addAll(List.of(options));
-        servers.add(new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(port + ".log").toFile())
-                .start());
-        eventually(() -> {
-            try (Jedis redis = new Jedis(HOST, port)) {
-                return redis.ping().equals("PONG");
-            }
-        });
+        servers.add(new ConfiguredRedis(directory, HOST, port, directives, options));
         return port;
     }
 

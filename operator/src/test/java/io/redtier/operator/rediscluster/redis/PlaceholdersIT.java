@@ -20,6 +20,7 @@ import io.redtier.operator.rediscluster.observation.ShardedObservation;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
+import io.redtier.testredis.ConfiguredRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class PlaceholdersIT {
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
     private final StepExecutor executor = new StepExecutor(connections);
-    private final List<Process> servers = new ArrayList<>();
+    private final List<ConfiguredRedis> servers = new ArrayList<>();
     private ClusterCredentials credentials;
     private LocalPods pods;
 
@@ -81,7 +82,7 @@ class PlaceholdersIT {
     void stop() {
         observer.stop();
         pods.close();
-        servers.forEach(Process::destroyForcibly);
+        servers.forEach(ConfiguredRedis::close);
     }
 
     @Test
@@ -151,22 +152,11 @@ class PlaceholdersIT {
     private void startSource() throws IOException {
         source.setRelayAddress(pods.freeAddress());
         source.setSlots(SLOTS);
+        String directives = "protected-mode no\nrepl-diskless-sync-delay 0\nuser %s on +@all >%s"
+                .formatted(Owner.REPLICATION.user(), LocalPods.USERS.internal().of(Owner.REPLICATION));
         for (int shard = 0; shard < SLOTS.size(); shard++) {
-            Path home = Files.createDirectory(directory.resolve("source-" + shard));
-            Path config = Files.write(
-                    home.resolve("redis.conf"),
-                    List.of(
-                            "bind " + source.getRelayAddress(),
-                            "port " + Following.relayPort(shard),
-                            "dir " + home,
-                            "protected-mode no",
-                            "repl-diskless-sync-delay 0",
-                            "user " + Owner.REPLICATION.user() + " on +@all >"
-                                    + LocalPods.USERS.internal().of(Owner.REPLICATION)));
-            servers.add(new ProcessBuilder("redis-server", config.toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(home.resolve("log").toFile())
-                    .start());
+            int port = Following.relayPort(shard);
+            servers.add(new ConfiguredRedis(directory, source.getRelayAddress(), port, directives));
         }
     }
 
