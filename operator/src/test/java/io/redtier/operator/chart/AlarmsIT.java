@@ -65,11 +65,15 @@ class AlarmsIT {
             // Counters that Prometheus has never seen lower do not grow for it.
             cluster.awaitFigure("redis_up{namespace=\"busy\"} == 1");
             cluster.redis("busy", "BGSAVE");
-            String slow = "-r 60 EVAL \"for i = 1, 100000 do redis.call('GET', i) end\" 0";
-            cluster.redis("busy", slow);
-            cluster.redis("busy", slow);
-            cluster.redis("busy", "EVAL \"for i = 1, 60000 do redis.call('SET', i, string.rep('x', 1000)) end\" 0");
+            // The runbooks' function ends a command after 2 s, so one call does little work on a busy machine.
+            await("slow scripts raise their alerts")
+                    .atMost(MonitoredCluster.PATIENCE)
+                    .untilAsserted(() -> {
+                        cluster.redis("busy", "-r 60 EVAL \"for i = 1, 100000 do redis.call('GET', i) end\" 0");
+                        assertThat(cluster.firing("busy")).contains("RedisSlowCommands", "RedisCpuHigh");
+                    });
             cluster.awaitAlarms("busy", "RedisForkSlow", "RedisHitRateLow", "RedisSlowCommands", "RedisCpuHigh");
+            cluster.redis("busy", "EVAL \"for i = 1, 60000 do redis.call('SET', i, string.rep('x', 1000)) end\" 0");
             cluster.awaitAlarms("busy", "RedisMemoryHigh", "RedisEvictions");
 
             String ip = cluster.kubernetes()
