@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 
 /**
  * A test class whose constructor takes an {@link Api}. It runs once on the embedded API server and once more, with the
- * same assertions, on a real one if one is given (see docs/embedded-cluster.md): a test that fails there is a wrong test.
+ * same assertions, on a real one if one is given (see dev/devcluster/README.md): a test that fails there is a wrong test.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
