@@ -102,9 +102,9 @@ cluster() {
       "up --ipv6" | "up --dual-stack") family=${1#--} && shift && continue ;;
       *" --name") [ $# -gt 1 ] || usage_error "cluster $action: --name needs a name" ; name=$2 named=yes ;;
       "up --port") [ $# -gt 1 ] || usage_error "cluster up: --port needs a number from 1 to 65535" ; port=$2 ;;
-      "up --nodes") [ $# -gt 1 ] || usage_error "cluster up: --nodes needs the number 2 or 3" ; nodes=$2 ;;
+      "up --nodes") [ $# -gt 1 ] || usage_error "cluster up: --nodes needs a number, such as 3" ; nodes=$2 ;;
       "up --images") [ $# -gt 1 ] || usage_error "cluster up: --images needs a file" ; images+=(--images "$2") ;;
-      "up "*) usage_error "cluster up: unknown option '$1'; use --name NAME, --port PORT, --images FILE or --real" ;;
+      "up "*) usage_error "cluster up: unknown option '$1'; use --name NAME, --port PORT, --nodes COUNT, --images FILE or --real" ;;
       *) usage_error "cluster $action: unknown option '$1'; use --name NAME or --real" ;;
     esac
     shift 2
@@ -122,9 +122,9 @@ cluster() {
     return
   fi
   [ "$family" = ipv4 ] || usage_error "cluster up: only the real cluster supports --$family; add --real"
-  [ -z "$nodes" ] || usage_error "cluster up: only the real cluster supports --nodes; add --real"
+  [[ "${nodes:=1}" =~ ^[1-9]$ ]] || usage_error "cluster up: --nodes '$nodes' is not a supported number of nodes; use a number from 1 to 9"
   case "$action" in
-    up) cluster_up "$name" "$port" "${images[@]}" ;;
+    up) cluster_up "$name" "$port" --nodes "$nodes" "${images[@]}" ;;
     down) cluster_down "$name" ;;
     status) cluster_status "$name" "$named" ;;
     kubeconfig)
