@@ -64,7 +64,8 @@ is_ready() {
 
 # Netty finds the name of an added pod only when it reads /etc/hosts again; see run.sh. With DNS, it would find the name at once.
 netty_wrote_later() {
-  [[ "$1 $2" == "named Resharding" && -z $(missing_clients "$@" | grep -vE '^(Lettuce|Spring Boot)\|') ]] || return 1
+  [ "$1 $2" = "named Resharding" ] || return 1
+  ! grep -qvE '^(Lettuce|Spring Boot)\|' <(missing_clients "$@") || return 1
   until_true 30 all_wrote "$@" && TOOK_MS=$((TOOK_MS + CLIENT_SECONDS * 1000))
 }
 
