@@ -72,7 +72,7 @@ final class Summaries {
             return row(label, rate("sidecar", limited) + "/s", times("sidecar", limited) + " nginx");
         }
         return row(
-                label,
+                label + " for 10,000 subjects",
                 rate("sidecar", lua) + "/s",
                 times("sidecar", lua) + " nginx with Lua and Redis, " + times("sidecar", traefik)
                         + " Traefik with Redis, " + times("sidecar", local) + " nginx without shared limits");
