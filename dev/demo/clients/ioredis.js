@@ -24,6 +24,7 @@ const connect = {
   cluster: (more) => new Cluster([address], {
     redisOptions: { ...options, ...more },
     slotsRefreshInterval: 5000,
+    enableReadyCheck: false, // for BullMQ: if this check fails, connect() never settles, and a worker waits for it
     dnsLookup: (host, done) => done(null, host), // the certificate has the name of the Service, not its address
   }),
 };
