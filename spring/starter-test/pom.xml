@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.redtier</groupId>
     <artifactId>redtier-parent</artifactId>
-    <version>1.1.0-SNAPSHOT</version>
+    <version>1.2.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>redtier-spring-boot-starter-test</artifactId>
@@ -220,6 +220,16 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <executions>
+          <!-- The latest release has the elements that are excluded below. -->
+          <execution>
+            <configuration>
+              <parameter>
+                <excludes combine.self="override" />
+              </parameter>
+            </configuration>
+          </execution>
+        </executions>
         <configuration>
           <parameter>
             <includes>

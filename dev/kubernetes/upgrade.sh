@@ -1,0 +1,95 @@
+# shellcheck shell=bash
+# The steps of an upgrade within 1.x. The upgrade and the rollback restart no Redis pod in any mode. The pods of the earlier version
+# still fail over under the new operator, and again after the rollback. Sourced by a case.
+
+NAMES=(single shop shards)
+ONLY_COPIES="shards-0 shards-1 shards-2 single-0"
+
+# manifest NAME MAXLEN FIELDS
+manifest() {
+  echo "apiVersion: redtier.io/v1
+kind: RedisCluster
+metadata: {name: $1}
+spec: {version: '8.0', memory: {maxMemory: 32Mi, policy: noeviction}, config: {slowlog-max-len: '$2'}, $3}"
+}
+is_observed() { [ "$(field "rdc/$1" .status.observedGeneration)" = "$(field "rdc/$1" .metadata.generation)" ]; }
+
+# apply_all MAXLEN: sets a directive that needs no restart, and waits until the operator has written the status.
+apply_all() {
+  local name
+  did "client-side apply" k apply -f - <<<"$(manifest single "$1" 'mode: Standalone')
+---
+$(manifest shards "$1" 'mode: Cluster, shards: 3, replicas: 0')"
+  did "server-side apply" k apply --server-side --field-manager gitops -f - \
+    <<<"$(manifest shop "$1" 'mode: Sentinel, replicas: 2, persistence: {mode: AppendOnly, size: 1Gi}')"
+  for name in "${NAMES[@]}"; do
+    until_true 120 is_observed "$name" || untrue "the operator has not written the status of $name"
+  done
+}
+
+all_processes() {
+  local name
+  for name in "${NAMES[@]}"; do redis_processes "$name"; done
+}
+has_restarted() { [ "$(all_processes)" != "$processes" ]; }
+
+# A changed pod template would restart Redis later, or ask for an approval.
+templates() {
+  local name
+  for name in "${NAMES[@]}"; do field "statefulset/$name" .status.updateRevision && echo; done | xargs
+}
+
+expect_undisturbed() {
+  local name
+  ! until_true 20 has_restarted || untrue "Redis was restarted"
+  for name in "${NAMES[@]}"; do
+    await_healthy "$name"
+    expect "ConfigurationApplied of $name" "$(condition "rdc/$name" ConfigurationApplied reason)" Applied
+    expect_keys "$name" 200
+  done
+  expect "the pod templates" "$(templates)" "$revisions"
+  ! has_restarted || untrue "Redis was restarted"
+}
+
+protected_pods() { field pods '.items[?(@.metadata.annotations.karpenter\.sh/do-not-disrupt=="true")].metadata.name'; }
+
+expect_failover() {
+  fail_over shop
+  await_healthy shop
+  expect_keys shop 200
+  processes=$(all_processes)
+}
+
+# upgrade_and_roll_back VERSION PODS: expects that VERSION is installed. PODS are those that VERSION protects from Karpenter.
+upgrade_and_roll_back() {
+  local name
+  step "Version $1 runs a RedisCluster in each mode, two of them without a copy"
+  apply_all 100
+  start_client
+  for name in "${NAMES[@]}"; do
+    await_healthy "$name"
+    connect "$name"
+    write_keys "$name" 200
+  done
+  processes=$(all_processes)
+  revisions=$(templates)
+  expect "Redis pods" "$(wc -w <<<"$processes")" 7
+
+  step "The upgrade restarts no Redis pod"
+  upgrade_operator
+  apply_all 101
+  expect_undisturbed
+  expect "pods that Karpenter must not disrupt" "$(protected_pods)" "$ONLY_COPIES"
+
+  step "A replica replaces a crashed primary"
+  expect_failover
+
+  step "The rollback restarts no Redis pod either, and the old operator follows both kinds of apply"
+  roll_back_operator "$1"
+  apply_all 102
+  expect_undisturbed
+  expect "pods that Karpenter must not disrupt" "$(protected_pods)" "$2"
+
+  step "A replica replaces a crashed primary after the rollback"
+  expect_failover
+}
