@@ -53,7 +53,7 @@ jobs:
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
       - run: ./redtier test --kubernetes --kind
       - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: kubernetes-tests
           include-hidden-files: true

@@ -91,7 +91,7 @@ jobs:
       - if: always()
         run: cat .redtier/parts/records.tsv >>"$GITHUB_STEP_SUMMARY"
       - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.part }}-java-${{ matrix.java }}
           include-hidden-files: true
