@@ -19,14 +19,12 @@ jobs:
         with: {distribution: temurin, java-version: "17", cache: maven}
       # The embedded Kubernetes gives each container a user namespace, which Ubuntu keeps from programs that it does not know.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # The tests unpack some programs from Debian packages.
-      - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
       - run: .ci/run
 
   story:
     name: from the installation to the uninstall
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
@@ -35,10 +33,31 @@ jobs:
       - run: ./redtier demo --script install
       - run: ./redtier demo --script quickstart
 
+  # The Kubernetes cases take hours in sequence, so each part gets a runner.
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - id: list
+        shell: bash
+        run: |
+          names=$(./redtier test --parts --names kubernetes | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
   kubernetes:
-    name: end-to-end tests on kind
+    name: ${{ matrix.part }} on kind
+    needs: parts
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    env:
+      PART: ${{ matrix.part }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         # The upgrade tests build earlier releases from their commits.
@@ -51,11 +70,11 @@ jobs:
       - run: |
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >>"$GITHUB_PATH"
-      - run: ./redtier test --kubernetes --kind
+      - run: ./redtier test --parts --kind "$PART"
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: kubernetes-tests
+          name: ${{ matrix.part }}
           include-hidden-files: true
           path: |
             .redtier/kubernetes-tests

@@ -35,6 +35,34 @@ jobs:
           MAVEN_GPG_PASSPHRASE: throwaway
       - run: dev/release/scan .redtier/release/99.0.0/files
 
+  # Runs the tour and the default tests as an ordinary user, in a minimal Debian root.
+  first-run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: sudo dev/first-run/run
+
+  plain-maven:
+    name: Maven with only a JDK, Java ${{ matrix.java }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        java: ["17", "25"]
+    env:
+      # With CI=true, a missing program fails a test instead of skipping it.
+      CI: "false"
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
+      - run: ./mvnw -B -ntp verify
+
   # The parts are derived from the files, so a new test, case or scenario needs no change here.
   parts:
     runs-on: ubuntu-24.04
@@ -68,12 +96,10 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
-      # The embedded Kubernetes needs user namespaces. Tests take programs from Debian and conda-forge, and the runner has Miniconda.
+      # The embedded Kubernetes needs user namespaces. Tests take programs from conda-forge, and the runner has Miniconda.
       - name: Prepare
         run: |
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-          sudo apt-get update
-          sudo apt-get install -y debian-archive-keyring
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge micromamba
           mkdir "$RUNNER_TEMP/bin" && ln -s "$RUNNER_TEMP/tools/bin/micromamba" "$RUNNER_TEMP/bin/"
           echo "$RUNNER_TEMP/bin" >>"$GITHUB_PATH"

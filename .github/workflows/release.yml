@@ -15,7 +15,7 @@ jobs:
   release:
     needs: checks
     runs-on: ubuntu-24.04
-    timeout-minutes: 80
+    timeout-minutes: 90
     permissions:
       contents: write
       packages: write

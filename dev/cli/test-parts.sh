@@ -33,7 +33,8 @@ classes_of() {
   integration_classes | awk -v group="$1" '$1 == group { print $3 }' | paste -sd ,
 }
 
-# pack NAME COMMAND SEPARATOR: reads lines of a member and its minutes, and prints numbered parts with as many members as fit.
+# pack NAME COMMAND SEPARATOR: reads lines of a member and its minutes, and prints numbered parts with as many members as fit,
+# in the format of estimated_parts.
 pack() {
   awk -v name="$1" -v command="$2" -v separator="$3" -v limit="$PART_MINUTES" '
     {
@@ -42,7 +43,7 @@ pack() {
       members[part] = members[part] $1
       minutes[part] += $2
     }
-    END { for (part = 1; part <= parts; part++) print name "-" part, command, members[part] }'
+    END { for (part = 1; part <= parts; part++) print minutes[part], name "-" part, command, members[part] }'
 }
 
 # Prints the servers that tests know, as constants of ServerLine.
@@ -51,7 +52,10 @@ server_constants() {
 }
 
 # Prints a line for each part: its name, and the arguments of ./redtier that run it.
-all_parts() {
+all_parts() { estimated_parts | cut -d ' ' -f 2-; }
+
+# Prints the lines of all_parts, each preceded by its estimated minutes. A part that is not packed counts as a full one.
+estimated_parts() {
   local classes module file server
   classes=$(integration_classes)
   # Only the operator is too large to run as a whole.
@@ -59,22 +63,26 @@ all_parts() {
     [[ $module == operator || ! -d $ROOT/$module/src/test ]] \
       || awk -v module="$module" '$2 == module { sum += $4 } END { print module, sum + 1 }' <<<"$classes"
   done | pack full-modules 'test --modules' ,
-  echo 'full-operator-unit test --modules operator --unit'
+  echo "$PART_MINUTES full-operator-unit test --modules operator --unit"
   # As in the suites of the default run, other classes do not share a JVM with Quarkus.
   awk '$1 == "full" && $2 == "operator" && $5 { print $3, $4 }' <<<"$classes" | pack full-operator-quarkus test ,
   awk '$1 == "full" && $2 == "operator" && !$5 { print $3, $4 }' <<<"$classes" | pack full-operator test ,
   awk '$1 == "chaos" { print $3, $4 }' <<<"$classes" | pack chaos test ,
   awk '$1 == "versions" && $3 != "VersionsIT" { print $3, $4 }' <<<"$classes" | pack versions test ,
   for server in $(server_constants); do
-    echo "versions-$(tr 'A-Z_' 'a-z-' <<<"$server") test VersionsIT -Dversions.servers=$server"
+    echo "$PART_MINUTES versions-$(tr 'A-Z_' 'a-z-' <<<"$server") test VersionsIT -Dversions.servers=$server"
   done
-  echo 'real-api test --real-api'
+  echo "$PART_MINUTES real-api test --real-api"
   # An upgrade case first builds an earlier release, and the shop's cases start many JVMs.
   for file in "$ROOT"/dev/kubernetes/cases/*; do
-    if grep -q '^use_release \|shop_values' "$file"; then echo "${file##*/} 10"; else echo "${file##*/} 3"; fi
+    if [[ ${file##*/} == upgrade-from-* ]] || grep -q '^use_release \|shop_values' "$file"; then
+      echo "${file##*/} 10"
+    else
+      echo "${file##*/} 3"
+    fi
   done | LC_ALL=C sort | pack kubernetes 'test --kubernetes' ' '
   for file in "$ROOT"/dev/demo/stories/*; do
-    echo "scenario-${file##*/} demo --script ${file##*/}"
+    echo "$PART_MINUTES scenario-${file##*/} demo --script ${file##*/}"
   done
 }
 

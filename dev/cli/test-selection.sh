@@ -13,7 +13,7 @@ unselected() {
   mapfile -t tests < <(project_files -path '*/src/test/*.java')
   grep -qE 'redtier test --parts --names *\|' "$ROOT/$workflow" && grep -qE 'redtier test --parts --kind "[$]PART"$' "$ROOT/$workflow" \
     || echo "$workflow: does not run all parts; build its matrix from ./redtier test --parts --names"
-  grep -qE "^ *java: \[.*\"$IMAGE_JAVA_VERSION\"" "$ROOT/$workflow" \
+  grep -qE "^ *java: \[.*\"$IMAGE_JAVA_VERSION\"" <(sed -n '/^  part:/,/^  [^ ]/p' "$ROOT/$workflow") \
     || echo "$workflow: does not use Java $IMAGE_JAVA_VERSION, as the images do; add it to the matrix"
   for file in $(project_files \( -path './dev/demo/stories/*' -o -path './dev/kubernetes/cases/*' \)); do
     case $file in
