@@ -831,8 +831,8 @@ spec:
                 description: The metadata.generation that this status describes.
                 type: integer
               server:
-                description: The server product and version, such as Redis 7.2.4 or
-                  Valkey 8.0.1.
+                description: The server product and version, such as Redis 8.8.3 or
+                  Valkey 9.1.2.
                 type: string
               sharded:
                 description: Whether the endpoint is a proxy that requires all keys

@@ -19,7 +19,7 @@ public class ExternalRedisStatus {
     @JsonPropertyDescription("The metadata.generation that this status describes.")
     private Long observedGeneration;
 
-    @JsonPropertyDescription("The server product and version, such as Redis 7.2.4 or Valkey 8.0.1.")
+    @JsonPropertyDescription("The server product and version, such as Redis 8.8.3 or Valkey 9.1.2.")
     private String server;
 
     @JsonPropertyDescription("The Redis nodes: the primaries and the replicas that they report.")
