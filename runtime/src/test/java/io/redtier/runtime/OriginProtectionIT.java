@@ -44,6 +44,7 @@ class OriginProtectionIT {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicInteger most = new AtomicInteger();
+    private final AtomicInteger returned = new AtomicInteger();
     private final AtomicInteger loads = new AtomicInteger();
     private final CompletableFuture<Void> originAnswers = new CompletableFuture<>();
     private Redtier redtier;
@@ -81,10 +82,27 @@ class OriginProtectionIT {
     }
 
     private Product query(String id) {
+        return query(id, () -> {
+            originAnswers.join();
+            LockSupport.parkNanos(20_000_000);
+        });
+    }
+
+    /** Answers when each other caller waits or has returned. A caller that is still on its way would need a further load. */
+    private Product queryWhenAllWait(String id) {
+        return query(id, () -> await().pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> returned.get()
+                                + meters.get("redtier.cache.reads.waiting")
+                                        .gauge()
+                                        .value()
+                        == CALLERS - 1));
+    }
+
+    private Product query(String id, Runnable duration) {
         loads.incrementAndGet();
         most.accumulateAndGet(running.incrementAndGet(), Math::max);
-        originAnswers.join();
-        LockSupport.parkNanos(20_000_000);
+        duration.run();
         running.decrementAndGet();
         return new Product(id, new ArrayList<>(List.of("new")));
     }
@@ -126,7 +144,8 @@ class OriginProtectionIT {
 
     private <V> List<CompletableFuture<V>> crowd(IntFunction<V> caller) {
         return IntStream.range(0, CALLERS)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> caller.apply(i), threads))
+                .mapToObj(i -> CompletableFuture.supplyAsync(() -> caller.apply(i), threads)
+                        .whenComplete((value, failure) -> returned.incrementAndGet()))
                 .toList();
     }
 
@@ -143,15 +162,14 @@ class OriginProtectionIT {
     }
 
     private void assertOneLoadAtATime(Path path) {
-        var readers = crowd(i -> read(path, "42", this::query));
-        awaitRunning(1);
-        originAnswers.complete(null);
+        var readers = crowd(i -> read(path, "42", this::queryWhenAllWait));
 
         Set<Object> copies = Collections.newSetFromMap(new IdentityHashMap<>());
         readers.forEach(reader -> copies.add(reader.join().notes()));
         assertThat(copies).hasSize(CALLERS).allMatch(List.of("new")::equals);
         assertThat(most).hasValue(1);
-        assertThat(loads).hasValueLessThan(CALLERS / 2);
+        // Callers that began during the first load share the second.
+        assertThat(loads).hasValueLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
@@ -168,8 +186,6 @@ class OriginProtectionIT {
     void afterMaxWaitCallersShareALoad(Path path) {
         start(PATIENT);
         assertOneLoadAtATime(path);
-        // A caller without the lease can start first. The value of the next load is stored, and serves all others.
-        assertThat(loads).hasValueLessThanOrEqualTo(2);
     }
 
     @ParameterizedTest
@@ -263,15 +279,13 @@ class OriginProtectionIT {
         start(PATIENT);
         server.kill();
         var readers = crowd(i -> cache().get("42", id -> {
-            throw new IOException("no " + query(id).id());
+            throw new IOException("no " + queryWhenAllWait(id).id());
         }));
-        awaitRunning(1);
-        originAnswers.complete(null);
 
         assertThat(readers)
                 .allSatisfy(reader -> assertThatThrownBy(reader::join).hasRootCauseMessage("no 42"));
         assertThat(most).hasValue(1);
-        assertThat(loads).hasValueLessThan(CALLERS / 2);
+        assertThat(loads).hasValueLessThanOrEqualTo(3);
     }
 
     @Test

@@ -58,6 +58,7 @@ final class CacheMeters {
     void watch(CacheLoads cacheLoads) {
         gauge("redtier.cache.loads.running", "Loads in flight", cacheLoads, CacheLoads::running);
         gauge("redtier.cache.loads.queued", "Loads that wait because of the loadLimit", cacheLoads, CacheLoads::queued);
+        gauge("redtier.cache.reads.waiting", "Reads that wait for a shared load", cacheLoads, CacheLoads::waiting);
     }
 
     private void gauge(String name, String description, CacheLoads cacheLoads, ToDoubleFunction<CacheLoads> value) {

@@ -148,6 +148,11 @@ public final class CacheLoads {
         return gate.running();
     }
 
+    /** Returns the number of reads that wait for a shared load. */
+    public int waiting() {
+        return keys.waiting();
+    }
+
     /** Returns the number of loads that wait because of the {@code loadLimit}. */
     public int queued() {
         return gate.queued();

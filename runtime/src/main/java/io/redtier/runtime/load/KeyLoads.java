@@ -89,6 +89,10 @@ final class KeyLoads {
         advance(name);
     }
 
+    synchronized int waiting() {
+        return keys.values().stream().mapToInt(key -> key.waiters.size()).sum();
+    }
+
     synchronized boolean isKnown(String name) {
         return keys.containsKey(name);
     }
