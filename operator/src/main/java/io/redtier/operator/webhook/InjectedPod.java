@@ -90,6 +90,11 @@ public record InjectedPod(
         return name.substring(0, name.length() - hash.length() - 1);
     }
 
+    /** Returns whether a pod has the sidecar's container. */
+    public static boolean hasSidecar(Pod pod) {
+        return sidecar(pod.getSpec()).isPresent();
+    }
+
     /** Whether all its containers have ended for good. */
     static boolean hasEnded(Pod pod) {
         return pod.getStatus() != null

@@ -202,7 +202,7 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
                 """.formatted(namespace, name, name, limit));
     }
 
-    private <T extends HasMetadata> void apply(Class<T> type, String yaml) {
+    <T extends HasMetadata> void apply(Class<T> type, String yaml) {
         client.resource(Serialization.unmarshal(yaml, type))
                 .fieldManager("kubectl")
                 .forceConflicts()

@@ -85,6 +85,7 @@ public final class PolicyWorld implements AutoCloseable {
     private final Map<String, Integer> publications = new ConcurrentHashMap<>();
     private WatchedNamespaces namespaces =
             new WatchedNamespaces(Settings.with(Map.of()).operator());
+    private Clock reportClock = Clock.systemUTC();
     private Operator operator;
     private SidecarEvictions evictions;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -146,7 +147,7 @@ public final class PolicyWorld implements AutoCloseable {
                         return super.publish(workload);
                     }
                 };
-        InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), clock);
+        InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), reportClock);
         LatestUsage usage = new LatestUsage();
         UsageMonitor monitor = new UsageMonitor(
                 watch,
@@ -206,6 +207,11 @@ public final class PolicyWorld implements AutoCloseable {
     /** Another operator takes over, which knows only what the API server has. */
     void restartOperator() {
         restartOperator(() -> {});
+    }
+
+    /** Restarts the operator with another clock for the reports of instances. */
+    void restartOperator(Clock clock) {
+        restartOperator(() -> reportClock = clock);
     }
 
     /** The same when something happens while there is none. */

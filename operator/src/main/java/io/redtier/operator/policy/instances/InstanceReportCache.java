@@ -3,6 +3,7 @@ package io.redtier.operator.policy.instances;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.status.EnforcementProgress;
+import io.redtier.operator.policy.watch.ReadyPods.Host;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Cached reports of a workload's instances, and when to ask again. Immutable.
@@ -19,7 +21,7 @@ import java.util.TreeMap;
  * @param reports by instance
  * @param complete when every RedisCluster of the document answered last
  * @param silent ready pods that do not report
- * @param silentSince when they were noticed first; null if there are none
+ * @param podsVersion the version of the workload's pods before they were compared with the reports
  * @param at when anybody was asked last
  */
 record InstanceReportCache(
@@ -27,12 +29,12 @@ record InstanceReportCache(
         Instant since,
         Map<String, InstanceReport> reports,
         Instant complete,
-        List<String> silent,
-        Instant silentSince,
+        SilentPods silent,
+        String podsVersion,
         Instant at) {
 
     static final InstanceReportCache NOTHING =
-            new InstanceReportCache("", Instant.MIN, Map.of(), Instant.MIN, List.of(), null, Instant.MIN);
+            new InstanceReportCache("", Instant.MIN, Map.of(), Instant.MIN, SilentPods.NONE, "", Instant.MIN);
 
     /** How often to ask at first for those that lag: a document that is taken is reported within milliseconds. */
     private static final Duration SOON = Duration.ofMillis(500);
@@ -47,14 +49,13 @@ record InstanceReportCache(
 
     InstanceReportCache {
         reports = Map.copyOf(reports);
-        silent = List.copyOf(silent);
     }
 
     /** The same when another document is waited for. */
     InstanceReportCache waitingFor(String newRevision, Instant now) {
         return newRevision.equals(revision)
                 ? this
-                : new InstanceReportCache(newRevision, now, reports, complete, silent, silentSince, Instant.MIN);
+                : new InstanceReportCache(newRevision, now, reports, complete, silent, podsVersion, Instant.MIN);
     }
 
     /**
@@ -75,22 +76,41 @@ record InstanceReportCache(
                                 instance,
                                 report,
                                 (one, other) -> other.generation() >= one.generation() ? other : one))));
-        return new InstanceReportCache(revision, since, newest, all ? now : complete, silent, silentSince, now);
+        return new InstanceReportCache(revision, since, newest, all ? now : complete, silent, podsVersion, now);
     }
 
-    /** The same with the ready pods that do not report. */
-    InstanceReportCache without(List<String> pods) {
-        Instant first = pods.isEmpty() ? null : silentSince == null ? at : silentSince;
-        return new InstanceReportCache(revision, since, reports, complete, pods, first, at);
+    /**
+     * Returns the state after the reports were compared with the pods. While all pods report and nothing changes, the pods
+     * are not listed.
+     *
+     * @param last the state before these reports
+     */
+    InstanceReportCache compared(InstanceReportCache last, String version, Supplier<List<Host>> pods) {
+        boolean settled = version.equals(podsVersion)
+                && reports.keySet().equals(last.reports.keySet())
+                && silent.awaited().isEmpty()
+                && silent.ignored().isEmpty();
+        if (settled) {
+            return this;
+        }
+        SilentPods next = reports.isEmpty()
+                ? silent.withoutReports()
+                : silent.after(pods.get(), instances().reporting(), at);
+        return new InstanceReportCache(revision, since, reports, complete, next, version, at);
+    }
+
+    /** Returns whether a pod may have become ready while the condition waits for none. */
+    boolean mayOverlookPod(String version) {
+        return !version.equals(podsVersion) && silent.awaited().isEmpty();
     }
 
     Instances instances() {
-        return new Instances(List.copyOf(reports.values()), silent);
+        return new Instances(List.copyOf(reports.values()), silent.awaited(), silent.ignored());
     }
 
-    /** Whether instances may be about to report: the document is new, or a pod. */
+    /** Returns whether the status may wait for the reports of a new document. A silent pod is shown immediately. */
     boolean isFresh(Instant now) {
-        return now.isBefore(since.plus(FRESH)) || (silentSince != null && now.isBefore(silentSince.plus(FRESH)));
+        return now.isBefore(since.plus(FRESH)) && silent.awaited().isEmpty();
     }
 
     /**
@@ -108,6 +128,9 @@ record InstanceReportCache(
         boolean isAwaited = !progress.isComplete() && progress.total() > 0;
         if (now.isBefore(since.plus(PATIENCE))) {
             return isAwaited ? growing(Duration.between(since, at)) : LATE;
+        }
+        if (!silent.awaited().isEmpty()) {
+            return growing(Duration.between(silent.since(), at));
         }
         boolean fromMemory = complete.isBefore(at) && now.isBefore(complete.plus(MEMORY));
         return isAwaited || fromMemory ? LATE : verifyEvery;

@@ -76,8 +76,10 @@ public class InstanceReports {
         synchronized (known) {
             Instant now = clock.instant();
             InstanceReportCache last = known.get().waitingFor(document.revision(), now);
-            if (!last.next(document, now, settings.verifyEvery()).isAfter(now)) {
-                last = ask(result, document, last);
+            String podsVersion = pods.version(result.workload());
+            if (last.mayOverlookPod(podsVersion)
+                    || !last.next(document, now, settings.verifyEvery()).isAfter(now)) {
+                last = ask(result, document, last).compared(last, podsVersion, () -> pods.hosts(result.workload()));
                 now = clock.instant();
                 known.set(last);
             }
@@ -109,8 +111,7 @@ public class InstanceReports {
         if (answers.keySet().containsAll(clusters)) {
             rejections.remove(result.workload());
         }
-        return answered.without(
-                pods.silent(result.workload(), answered.instances().reporting()));
+        return answered;
     }
 
     /** What instances told a cluster; empty if it can't be asked. */

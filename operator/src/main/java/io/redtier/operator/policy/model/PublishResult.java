@@ -119,8 +119,9 @@ public record PublishResult(
      * @param reports what they said last
      * @param silent the ready pods that say nothing although others of the workload do, sorted: they are cut off from Redis, or
      *     have no Redtier
+     * @param ignored the ready pods that have never reported and are not awaited, sorted
      */
-    public record Instances(List<InstanceReport> reports, List<String> silent) {
+    public record Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored) {
 
         /** Nobody has said anything: an application without Redtier, as far as is known. */
         static final Instances UNKNOWN = new Instances(List.of(), List.of());
@@ -128,6 +129,11 @@ public record PublishResult(
         public Instances {
             reports = List.copyOf(reports);
             silent = List.copyOf(silent);
+            ignored = List.copyOf(ignored);
+        }
+
+        public Instances(List<InstanceReport> reports, List<String> silent) {
+            this(reports, silent, List.of());
         }
 
         /** The names under which instances report; one pod may hold several. */

@@ -46,7 +46,7 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
         return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size(), List.copyOf(words));
     }
 
-    private static List<String> firstOf(List<String> all) {
+    static List<String> firstOf(List<String> all) {
         return all.size() <= NAMED
                 ? all
                 : Stream.concat(all.stream().limit(NAMED), Stream.of((all.size() - NAMED) + " more"))

@@ -21,6 +21,7 @@ import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -215,7 +216,18 @@ public final class PolicyStatuses {
                                 ? "the only instance"
                                 : "all " + entry.getValue().total() + " instances")
                         + " of " + entry.getKey())
-                .collect(Collectors.joining(", ")));
+                .collect(Collectors.joining(", ", "", ignoredPods(publishResults.keySet()))));
+    }
+
+    private static String ignoredPods(Collection<PublishResult> results) {
+        List<String> pods = results.stream()
+                .flatMap(result -> result.instances().ignored().stream())
+                .toList();
+        return pods.isEmpty()
+                ? ""
+                : "; ready pods without a report are not counted: "
+                        + String.join(", ", EnforcementProgress.firstOf(pods))
+                        + ". If they use Redtier, check their access to Redis";
     }
 
     private static EnforcementProgress effect(PublishResult result, EffectiveSince since) {

@@ -244,9 +244,12 @@ public class PolicyWatch {
         return workloads.exists(workload);
     }
 
-    /** The ready pods of a workload; empty if it is of a kind that is not watched. */
-    Optional<ReadyPods.Count> readyPods(Workload workload) {
-        return workloads.readyPods(workload);
+    /** See {@link ReadyPods#version}. The selector is for kinds that are not watched. */
+    String podsVersion(Workload workload, Optional<LabelSelector> selector) {
+        return workloads
+                .version(workload)
+                .or(() -> selector.map(labels -> selectedPods.version(workload, labels)))
+                .orElse("");
     }
 
     /** Returns the selector of a workload's pods; empty if it is of a kind that is not watched. */

@@ -8,6 +8,7 @@ import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ final class SelectedPods {
     private record Selection(Workload workload, LabelSelector selector) {}
 
     /**
-     * @param changed told of each workload whose first pod has come or last pod has gone
+     * @param changed told of each workload whose first pod has come or last pod has gone, or that has another ready pod
      * @param needed whether any policy finds a workload by a selector now
      */
     SelectedPods(KubernetesClient client, Consumer<Workload> changed, BiPredicate<Workload, LabelSelector> needed) {
@@ -52,6 +53,12 @@ final class SelectedPods {
         release(workload, selector);
         pods.answered.join();
         return pods.any();
+    }
+
+    /** Returns the resource version of the pod that last became ready. */
+    String version(Workload workload, LabelSelector selector) {
+        Pods pods = known.get(new Selection(workload, selector));
+        return pods == null ? "" : pods.version;
     }
 
     /** Stops looking at the pods of a workload by a selector if no policy needs it any more. Never waits. */
@@ -82,6 +89,8 @@ final class SelectedPods {
         private final SharedIndexInformer<Pod> informer;
         private final CompletableFuture<Void> begun;
         private final CompletableFuture<Void> answered;
+        private final Set<String> ready = ConcurrentHashMap.newKeySet();
+        private volatile String version = "";
         private boolean told;
 
         /** Only begins, since others wait for the map meanwhile. */
@@ -91,7 +100,7 @@ final class SelectedPods {
                     client.pods().inNamespace(workload.namespace()).withLabelSelector(selection.selector()),
                     Pod.class,
                     client,
-                    (before, after) -> tell());
+                    this::podChanged);
             // One that the API server refuses at first must not stay without an answer for good.
             informer.exceptionHandler((started, error) -> true);
             begun = informers.begin();
@@ -120,6 +129,17 @@ final class SelectedPods {
             // First, since nobody wants to hear that what is stopped has not answered.
             begun.complete(null);
             informers.stop();
+        }
+
+        private void podChanged(Pod before, Pod after) {
+            String name = (after == null ? before : after).getMetadata().getName();
+            if (after == null || !ReadyPods.isReady(after)) {
+                ready.remove(name);
+            } else if (ready.add(name)) {
+                version = after.getMetadata().getResourceVersion();
+                changed.accept(workload);
+            }
+            tell();
         }
 
         private void tell() {

@@ -27,7 +27,7 @@ final class Workloads {
     private final Consumer<Workload> changed;
     private final Map<String, WatchedObjects<? extends HasMetadata>> byKind = new HashMap<>();
 
-    /** @param changed told of each workload that has come or gone; called from the watching threads */
+    /** @param changed told of each workload that has come, gone, or got another ready pod; called from the watching threads */
     Workloads(KubernetesClient client, WatchScope scope, Consumer<Workload> changed) {
         this.client = client;
         this.scope = scope;
@@ -53,10 +53,10 @@ final class Workloads {
         return find(workload) != null;
     }
 
-    /** Its ready pods; empty if it does not exist or is of another kind. */
-    Optional<ReadyPods.Count> readyPods(Workload workload) {
-        HasMetadata found = podOwner(workload);
-        return ready(found).flatMap(pods -> selector(found).map(selector -> new ReadyPods.Count(pods, selector)));
+    /** Returns the resource version of the object that counts its ready pods; empty if that object is not watched. */
+    Optional<String> version(Workload workload) {
+        return Optional.ofNullable(podOwner(workload))
+                .map(owner -> owner.getMetadata().getResourceVersion());
     }
 
     /** Returns the selector of its pods; empty if it does not exist or is of another kind. */
@@ -101,8 +101,10 @@ final class Workloads {
     }
 
     private void workloadChanged(HasMetadata before, HasMetadata after) {
-        if (before == null || after == null) {
-            HasMetadata object = before == null ? after : before;
+        if (before == null
+                || after == null
+                || ready(after).orElse(0) > ready(before).orElse(0)) {
+            HasMetadata object = after == null ? before : after;
             changed.accept(new Workload(
                     object.getMetadata().getNamespace(),
                     object.getKind(),

@@ -1,8 +1,10 @@
 package io.redtier.operator.policy.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.redtier.compiler.rules.ClusterId;
+import io.redtier.operator.policy.watch.ReadyPods.Host;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
@@ -17,6 +19,7 @@ class InstanceReportCacheTest {
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration VERIFY = Duration.ofSeconds(30);
+    private static final Host A = new Host("a", true, false);
     private static final ClusterId ONE = new ClusterId("shop", "one");
     private static final ClusterId OTHER = new ClusterId("shop", "other");
     private static final PolicyDocument DOCUMENT = PolicyDocument.of(
@@ -51,15 +54,22 @@ class InstanceReportCacheTest {
     }
 
     @Test
-    void aPodThatDoesNotReportIsAskedForAgainAndIsNewOnlyForAMoment() {
-        InstanceReportCache missing = settled.without(List.of("b"));
+    void aSilentPodIsShownImmediatelyAndAskedForSoon() {
+        InstanceReportCache missing = settled.compared(settled, "2", () -> List.of(A, new Host("b", true, false)));
 
-        assertThat(missing.isFresh(NOW.plusSeconds(1))).isTrue();
-        assertThat(missing.next(DOCUMENT, NOW, VERIFY)).isEqualTo(NOW.plusSeconds(5));
-        InstanceReportCache later =
-                missing.answered(Map.of(), true, NOW.plusSeconds(5)).without(List.of("b"));
-        assertThat(later.isFresh(NOW.plusSeconds(5))).isFalse();
-        assertThat(later.without(List.of()).silentSince()).isNull();
+        assertThat(missing.instances().silent()).containsExactly("b");
+        assertThat(missing.isFresh(NOW)).isFalse();
+        assertThat(missing.waitingFor("another revision", NOW).isFresh(NOW)).isFalse();
+        assertThat(missing.next(DOCUMENT, NOW, VERIFY)).isEqualTo(NOW.plusMillis(500));
+    }
+
+    @Test
+    void podsAreListedOnlyAfterAChange() {
+        InstanceReportCache listed = settled.compared(settled, "1", () -> List.of(A));
+
+        assertThat(listed.mayOverlookPod("1")).isFalse();
+        assertThat(listed.mayOverlookPod("2")).isTrue();
+        assertThat(listed.compared(listed, "1", () -> fail("listed again"))).isEqualTo(listed);
     }
 
     private static String report(long generation) {

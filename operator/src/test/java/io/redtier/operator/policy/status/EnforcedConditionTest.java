@@ -104,4 +104,18 @@ class EnforcedConditionTest {
                         + " no access to Redis, or not using Redtier)");
         assertThat(status.getInstances().getSummary()).isEqualTo("1/3");
     }
+
+    @Test
+    void namesThePodsThatItDoesNotWaitFor() {
+        PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
+                .with(new Instances(List.of(runs("a", 3)), List.of(), List.of("b")), false, LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "True",
+                "Enforced",
+                "in effect in the only instance of Deployment shop/catalog (revision " + REVISION
+                        + "); ready pods without a report are not counted: b. If they use Redtier, check their access to Redis");
+    }
 }
