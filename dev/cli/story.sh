@@ -79,6 +79,15 @@ until_true() {
   TOOK_MS=$(($(now_ms) - begin))
 }
 
+# expect_soon WHAT EXPECTED COMMAND...: waits up to a minute until the command succeeds and prints EXPECTED
+expect_soon() {
+  local what=$1 expected=$2 actual=
+  shift 2
+  until_true 60 prints_expected "$@" || untrue "$what: expected '$expected' within 60 s, got '$actual'"
+  seen "$what: $actual"
+}
+prints_expected() { actual=$("$@") && [ "$actual" = "$expected" ]; }
+
 # The processes of this demo's containers: another demo on the machine has the same programs.
 demo_processes() { descendants "$CLUSTER_PID"; }
 
