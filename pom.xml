@@ -96,7 +96,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <postgresql.version>42.7.15</postgresql.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.26.3</jline.version>
+    <jline.version>4.6.0</jline.version>
     <archunit.version>1.5.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <cel.version>0.14.0</cel.version>

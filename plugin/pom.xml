@@ -45,8 +45,14 @@
     <!-- Knows how many columns a character takes. -->
     <dependency>
       <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
+      <artifactId>jline-terminal</artifactId>
       <version>${jline.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.jline</groupId>
+          <artifactId>jline-native</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Writes reports as tar.gz. -->
     <dependency>
