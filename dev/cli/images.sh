@@ -30,6 +30,8 @@ images() {
   choose_container_tool "$tool"
   [ -z "$load" ] || command -v "$load" >/dev/null \
     || die "images --load $load: there is no $load on PATH; install it, or push the images to a registry that the cluster can pull from: --push REGISTRY"
+  [[ -z $push || -n $platform || $(own_platform) == linux/amd64 ]] \
+    || say "These images will run only on $(own_platform) nodes. For other nodes, add --platform linux/amd64,linux/arm64."
   mkdir -p "$STATE"
   version=$(sed -n 's/^appVersion: //p' "$ROOT/helm/redtier/Chart.yaml")
   revision=$(git -C "$ROOT" rev-parse HEAD 2>/dev/null) || revision=unknown
@@ -169,14 +171,14 @@ build_for() {
 }
 
 push_image() {
-  local plain=()
+  local plain=''
   # Docker speaks HTTP to registries of this machine without being told.
-  [[ "$TOOL" = docker || ! "$push" =~ ^(localhost|127\.[0-9.]+)[:/] ]] || plain=(--tls-verify=false)
+  [[ "$TOOL" = docker || ! "$push" =~ ^(localhost|127\.[0-9.]+)[:/] ]] || plain=--tls-verify=false
   if [[ "$platform" != *,* ]]; then
     "$TOOL" tag "$(image_name "$1")" "$(pushed_name "$1")"
-    "$TOOL" push "${plain[@]}" "$(pushed_name "$1")"
+    "$TOOL" push ${plain:+"$plain"} "$(pushed_name "$1")"
   elif [ "$TOOL" != docker ]; then
-    "$TOOL" manifest push --all "${plain[@]}" "$(pushed_name "$1")" "docker://$(pushed_name "$1")"
+    "$TOOL" manifest push --all ${plain:+"$plain"} "$(pushed_name "$1")" "docker://$(pushed_name "$1")"
   fi
 }
 
