@@ -57,8 +57,11 @@
     <!-- Where the sources are; a release says so. -->
     <repository.address />
     <!-- Of the JVMs of tests, which start often and live for a minute: what is compiled at length is never worth it. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores} -Ddevcluster.skip-rule-budget=${test.skip-rule-budget} ${test.jvm-options}</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores} ${test.extensions} -Ddevcluster.skip-rule-budget=${test.skip-rule-budget} ${test.jvm-options}</argLine>
     <test.jvm-options />
+    <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=io.redtier.testredis.*</test.extensions>
+    <!-- Without these programs, the integration tests of a module that uses dev/testredis are skipped. With CI=true, they fail. -->
+    <it.programs>redis-server,redis-cli,openssl,kill</it.programs>
     <!-- Whether the embedded API server accepts a new CRD without estimating the cost of its rules. RuleBudgetTest in crds does that. -->
     <test.skip-rule-budget>false</test.skip-rule-budget>
     <!-- Each TLS endpoint of a test encrypts its throwaway key in memory, by default with 10,000 iterations. -->
@@ -527,6 +530,9 @@
           <version>${surefire.version}</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
+            <systemPropertyVariables>
+              <it.programs>${it.programs}</it.programs>
+            </systemPropertyVariables>
             <includes>
               <include>**/*IT.java</include>
             </includes>

@@ -17,6 +17,7 @@
     <!-- One for each suite. -->
     <it.forks>5</it.forks>
     <test.skip-rule-budget>true</test.skip-rule-budget>
+    <it.programs>redis-server,redis-cli,openssl,kill,bwrap</it.programs>
   </properties>
 
   <dependencies>

@@ -12,6 +12,7 @@
 
   <properties>
     <test.skip-rule-budget>true</test.skip-rule-budget>
+    <it.programs>redis-server,redis-cli,openssl,kill,bwrap</it.programs>
   </properties>
 
   <dependencies>

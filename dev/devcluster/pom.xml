@@ -17,6 +17,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <gpg.skip>true</gpg.skip>
     <cyclonedx.skip>true</cyclonedx.skip>
+    <it.programs>redis-server,redis-cli,openssl,kill,bwrap</it.programs>
   </properties>
 
   <dependencies>

@@ -4,8 +4,8 @@ import static io.redtier.backup.RestorePod.MAPPER;
 import static io.redtier.backup.RestorePod.PATIENCE;
 import static io.redtier.backup.RestorePod.address;
 import static io.redtier.backup.RestorePod.output;
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -222,9 +222,7 @@ class RdbImportIT {
     @Test
     void dataOfAModuleNeedsThatModule() throws Exception {
         Path modules = ServerLine.searchModule().getParent();
-        assumeThat(modules.resolve("redisearch.so"))
-                .as("RediSearch is not installed")
-                .exists();
+        assumeInstalled(Files.exists(ServerLine.searchModule()), "RediSearch is not installed");
         writeWith(
                 System.getenv("PATH"),
                 "--loadmodule " + modules.resolve("redisearch.so"),

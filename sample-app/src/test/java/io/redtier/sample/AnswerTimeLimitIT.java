@@ -1,12 +1,12 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
@@ -43,7 +43,7 @@ class AnswerTimeLimitIT {
 
     @Test
     void whoeverWaitsIsToldInTimeEvenWithoutAThread() throws Exception {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         ShopBackends.awaitConnected();
         proxy.freeze();
         try {

@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -36,7 +36,7 @@ class ChartIT {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(Files.isExecutable(HELM), "no helm here; ./redtier test fetches it");
+        assumeInstalled(Files.isExecutable(HELM), "no helm here; ./redtier test fetches it");
         cluster = EmbeddedCluster.builder()
                 .nodes(false)
                 .controllers(false)

@@ -1,12 +1,12 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.ResourceArg;
@@ -72,7 +72,7 @@ class DatabaseIT {
     @Test
     @Slow
     void manyClientsShareTenConnections() throws Exception {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         List<Integer> rows = ConcurrentCalls.of(Collections.nCopies(CLIENTS, url), DatabaseIT::readOften);
         assertThat(rows).hasSize(CLIENTS).containsOnly(RUNS);
         try (Connection direct = connect(directUrl);
@@ -145,7 +145,7 @@ class DatabaseIT {
 
     @Test
     void withoutADatabaseAReadIsTriedAgainAndWhatIsCachedIsServed() {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         try (var timeout = new ExtendedPoolTimeout()) {
             get(72).then().statusCode(200);
         }
@@ -170,7 +170,7 @@ class DatabaseIT {
 
     @Test
     void exportsTheStatisticsOfPgBouncer() throws SQLException {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         try (Connection borrower = connect(url)) {
             borrower.setAutoCommit(false);
             borrower.createStatement().execute("SELECT 1");

@@ -12,10 +12,12 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.redtier.devcluster.apiserver.access.Access;
+import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@NeedsLinux
 class EmbeddedClusterMockTest {
     @TempDir
     private Path folder;

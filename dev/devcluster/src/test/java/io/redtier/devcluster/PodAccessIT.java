@@ -1,7 +1,7 @@
 package io.redtier.devcluster;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.testredis.Slow;
 import java.io.BufferedReader;
@@ -44,7 +44,7 @@ class PodAccessIT {
     @BeforeAll
     static void redis() {
         kubectl = Kubectl.find(CLUSTER.cluster().kubeconfig(), scratch).orElse(null);
-        assumeTrue(kubectl != null, "no kubectl on the PATH and none named by KUBECTL");
+        assumeInstalled(kubectl != null, "no kubectl on the PATH and none named by KUBECTL");
         pods = new ClusterFixture(CLUSTER.cluster(), "access");
         pods.create("""
                 apiVersion: v1

@@ -14,6 +14,7 @@ import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A RedisBackup is created again without its status, as Velero restores it. */
+@NeedsLinux
 class RestoredBackupMockTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -1,8 +1,8 @@
 package io.redtier.operator.chart;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -40,7 +40,7 @@ class ChartLifeIT {
 
     @BeforeAll
     static void start() {
-        assumeTrue(Shell.tools().isPresent(), "no kubectl and helm; ./redtier test brings them");
+        assumeInstalled(Shell.tools().isPresent(), "no kubectl and helm; ./redtier test brings them");
         cluster = EmbeddedCluster.builder()
                 .plainClient()
                 .images(Path.of("../dev/demo/images.json"))

@@ -1,8 +1,8 @@
 package io.redtier.operator.chart;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.chart.PrometheusProcess.Alarm;
@@ -25,7 +25,7 @@ record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProce
 
     /** @param thresholds see {@link PrometheusProcess} */
     static MonitoredCluster start(Path folder, String... thresholds) throws IOException {
-        assumeTrue(PrometheusProcess.isHere(), "no Prometheus; ./redtier test brings one where it can");
+        assumeInstalled(PrometheusProcess.isHere(), "no Prometheus; ./redtier test brings one where it can");
         Matcher function = ASK.matcher(Files.readString(Path.of("../docs/runbooks.md")));
         assertThat(function.find()).isTrue();
         EmbeddedCluster kubernetes = EmbeddedCluster.builder()

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.testredis.NeedsLinux;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Several processes want one Lease of a real API. */
+@NeedsLinux
 class LeaderElectionMockTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -6,6 +6,7 @@ import io.redtier.compiler.rules.ClusterId;
 import io.redtier.crds.ClusterKind;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.testredis.NeedsLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where people install the definitions, an operator may come before those of its release. */
+@NeedsLinux
 class EarlierDefinitionsMockTest {
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The objects of a watched namespace that is inaccessible do not count as deleted. */
+@NeedsLinux(programs = "redis-server")
 class InaccessibleNamespaceMockTest {
 
     private static final String PRODUCTS = "caches: {products: {ttl: 1h}}";

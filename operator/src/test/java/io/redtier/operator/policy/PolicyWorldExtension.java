@@ -1,11 +1,15 @@
 package io.redtier.operator.policy;
 
+import io.redtier.testredis.RequiredPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -13,7 +17,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /** Gives each test class a {@link PolicyWorld}, in which each test uses a namespace of its own. A shared one would go on verifying the
  * policies of all earlier classes every second.
  */
-public final class PolicyWorldExtension implements ParameterResolver {
+public final class PolicyWorldExtension implements ExecutionCondition, ParameterResolver {
 
     private record Lifetime(PolicyWorld world, Path directory) implements AutoCloseable {
 
@@ -35,6 +39,11 @@ public final class PolicyWorldExtension implements ParameterResolver {
                 }
             }
         }
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return RequiredPrograms.require(context, List.of("redis-server"));
     }
 
     @Override

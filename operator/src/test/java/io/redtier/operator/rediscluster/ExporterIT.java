@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -40,7 +40,7 @@ class ExporterIT {
 
     @BeforeEach
     void thereIsAnExporter() {
-        assumeTrue(
+        assumeInstalled(
                 EmbeddedClusterResource.hasExporter(), "no redis_exporter here; ./redtier test fetches it on Debian");
     }
 

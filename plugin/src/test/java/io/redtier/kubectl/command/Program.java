@@ -1,6 +1,6 @@
 package io.redtier.kubectl.command;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.redtier.testredis.Programs.assumeInstalled;
 
 import io.redtier.kubectl.text.Style;
 import java.io.BufferedReader;
@@ -26,7 +26,7 @@ final class Program {
 
     /** Skips the test on a machine without kubectl. */
     static void assumeKubectl() {
-        assumeTrue(
+        assumeInstalled(
                 System.getenv("KUBECTL") != null
                         || Stream.of(System.getenv("PATH").split(":"))
                                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kubectl"))),

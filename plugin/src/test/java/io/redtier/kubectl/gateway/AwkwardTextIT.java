@@ -1,7 +1,7 @@
 package io.redtier.kubectl.gateway;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -250,7 +250,8 @@ class AwkwardTextIT {
 
     private String run(Gateway gateway, String... arguments) throws IOException, InterruptedException {
         Path program = gateway.program();
-        assumeTrue(Files.isExecutable(program), "no " + program.getFileName() + " here; ./redtier test fetches it");
+        assumeInstalled(
+                Files.isExecutable(program), "no " + program.getFileName() + " here; ./redtier test fetches it");
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
         Path errors = directory.resolve("errors");

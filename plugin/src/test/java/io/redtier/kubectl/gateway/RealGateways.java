@@ -1,5 +1,6 @@
 package io.redtier.kubectl.gateway;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,11 +65,10 @@ final class RealGateways implements AutoCloseable {
 
     /** Returns the address of a site, and starts its gateway on first use. Skips the test if the program is missing. */
     InetSocketAddress site(Gateway gateway, GatewayPolicy policy) {
+        boolean installed = Files.isExecutable(gateway.program());
         assumeTrue(
-                Files.isExecutable(gateway.program()),
-                gateway == Gateway.TRAEFIK
-                        ? "no traefik here; ./redtier test installs it with micromamba"
-                        : "no " + gateway.program + " here; ./redtier test fetches it");
+                installed || gateway != Gateway.TRAEFIK, "no traefik here; ./redtier test installs it with micromamba");
+        assumeInstalled(installed, "no " + gateway.program + " here; ./redtier test fetches it");
         InetSocketAddress address = new InetSocketAddress(host, port(gateway, policy));
         if (started.add(gateway)) {
             Process process = start(gateway);

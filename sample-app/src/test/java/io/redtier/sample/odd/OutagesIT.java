@@ -1,9 +1,9 @@
 package io.redtier.sample.odd;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -117,7 +117,7 @@ class OutagesIT {
 
     @Test
     void withoutPostgresql() throws Exception {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         proxy.kill();
         try {
             assertThat(answers(stated(3), ann.name(), ann.order())).isEqualTo(stated(3));
@@ -128,7 +128,7 @@ class OutagesIT {
 
     @Test
     void withBothStandingStill() throws Exception {
-        assumeTrue(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
         redis.freeze();
         proxy.freeze();
         Map<String, String> answers;

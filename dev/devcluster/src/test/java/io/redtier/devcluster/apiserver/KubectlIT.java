@@ -1,7 +1,7 @@
 package io.redtier.devcluster.apiserver;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.redtier.devcluster.apiserver.apply.ApplyCases;
@@ -55,7 +55,7 @@ class KubectlIT {
                         .map(Path::toString)
                         .findFirst()
                         .orElse(null);
-        assumeTrue(kubectl != null, "no kubectl on the PATH and none named by KUBECTL");
+        assumeInstalled(kubectl != null, "no kubectl on the PATH and none named by KUBECTL");
         server = ApiServer.start(ApiServerConfig.in(directory));
     }
 

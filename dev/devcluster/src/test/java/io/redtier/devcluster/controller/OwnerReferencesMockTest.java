@@ -8,12 +8,14 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.testredis.NeedsLinux;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The API server alone, so that the test decides when a controller looks. */
+@NeedsLinux
 class OwnerReferencesMockTest {
     @Test
     void aLookThatBeganBeforeTheOwnersDeletionTakesNothingBack() {

@@ -2,8 +2,10 @@ package io.redtier.devcluster.kubelet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.testredis.NeedsLinux;
 import org.junit.jupiter.api.Test;
 
+@NeedsLinux
 class MemoryUseTest {
     private static final long MIB = 1024 * 1024;
 

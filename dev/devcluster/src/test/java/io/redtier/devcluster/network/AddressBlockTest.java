@@ -3,9 +3,11 @@ package io.redtier.devcluster.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.testredis.NeedsLinux;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
+@NeedsLinux
 class AddressBlockTest {
     @Test
     void knowsItsPodAddressesFromThoseOfOthers() throws IOException {

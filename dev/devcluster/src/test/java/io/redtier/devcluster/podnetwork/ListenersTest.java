@@ -2,6 +2,7 @@ package io.redtier.devcluster.podnetwork;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.testredis.NeedsLinux;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -54,6 +55,7 @@ class ListenersTest {
     }
 
     @Test
+    @NeedsLinux
     void readsTheTablesOfThisMachine() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, new InetSocketAddress("127.0.0.3", 0).getAddress())) {
             assertThat(Listeners.of(ProcessHandle.current().pid()))

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +27,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +126,7 @@ class ClientCommandsIT {
 
     @Test
     void allowsSearchIndexes() throws IOException {
-        Assumptions.assumeTrue(Files.exists(ServerLine.searchModule()), "no module here");
+        assumeInstalled(Files.exists(ServerLine.searchModule()), "no module here");
         pods = new LocalPods(directory, cluster);
         Path modules = Files.createDirectory(directory.resolve("modules"));
         assertThat(Files.copy(ServerLine.searchModule(), modules.resolve("redisearch.so"))

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Programs.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.crds.rediscluster.ModuleSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -41,7 +41,7 @@ class ImageModulesIT {
     @MethodSource("clusters")
     void whatLiesInTheFolderOfTheImageIsLoaded(RedisCluster cluster) throws Exception {
         Path search = ServerLine.searchModule();
-        assumeTrue(Files.exists(search), "no module here; ./redtier test fetches one on Debian");
+        assumeInstalled(Files.exists(search), "no module here; ./redtier test fetches one on Debian");
         Path folder = Files.createDirectories(directory.resolve("modules"));
         Files.copy(search, folder.resolve("redisearch.so"));
         Files.setPosixFilePermissions(folder.resolve("redisearch.so"), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -110,7 +110,8 @@ class ImageModulesIT {
     }
 
     private Path install(String name) throws IOException {
-        assumeTrue(Files.exists(ServerLine.searchModule()), "no module here; ./redtier test fetches one on Debian");
+        assumeInstalled(
+                Files.exists(ServerLine.searchModule()), "no module here; ./redtier test fetches one on Debian");
         Path folder = Files.createDirectories(directory.resolve(name));
         Path file = Files.copy(ServerLine.searchModule(), folder.resolve("redisearch.so"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
