@@ -69,8 +69,6 @@
     <!-- The number of JVMs for integration tests. Each repeats the warm-up, so only modules whose tests mostly wait have more. -->
     <it.forks>1</it.forks>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- To try something out: -Dmaven.compiler.failOnWarning=false. What is an error below fails all the same. -->
-    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <!-- Flags for Error Prone of one module. -->
     <error-prone.options />
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -127,6 +125,7 @@
     <versions-plugin.version>2.25.3</versions-plugin.version>
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <surefire.version>3.5.6</surefire.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jandex-plugin.version>3.5.3</jandex-plugin.version>
     <spotless.version>3.5.1</spotless.version>
     <palantir.version>2.88.0</palantir.version>
@@ -363,52 +362,8 @@
                 since a later JDK has more.
               -->
               <arg>-Xlint:auxiliaryclass,cast,deprecation,dep-ann,divzero,empty,exports,fallthrough,finally,missing-explicit-ctor,module,opens,options,overloads,overrides,path,preview,rawtypes,removal,requires-automatic,requires-transitive-automatic,static,strictfp,synchronization,text-blocks,unchecked,varargs</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>
-                -Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.*
-                <!-- Errors: results and resources that nobody takes care of. -->
-                -Xep:FutureReturnValueIgnored:ERROR -Xep:StreamResourceLeak:ERROR -Xep:ModifiedButNotUsed:ERROR
-                <!-- Errors: equality. -->
-                -Xep:ArrayAsKeyOfSetOrMap:ERROR -Xep:BigDecimalEquals:ERROR -Xep:CollectionUndefinedEquality:ERROR
-                -Xep:EqualsBrokenForNull:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:EqualsUnsafeCast:ERROR
-                -Xep:InconsistentHashCode:ERROR -Xep:ReferenceEquality:ERROR -Xep:UndefinedEquals:ERROR
-                <!-- Errors: time. -->
-                -Xep:JavaDurationGetSecondsGetNano:ERROR -Xep:JavaInstantGetSecondsGetNano:ERROR
-                -Xep:JavaPeriodGetDays:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:TimeInStaticInitializer:ERROR
-                -Xep:TimeUnitConversionChecker:ERROR -Xep:TimeUnitMismatch:ERROR
-                <!-- Errors: numbers. -->
-                -Xep:BadComparable:ERROR -Xep:IntLongMath:ERROR -Xep:MathAbsoluteNegative:ERROR
-                -Xep:NarrowCalculation:ERROR -Xep:NarrowingCompoundAssignment:ERROR
-                <!-- Errors: threads. -->
-                -Xep:ClassInitializationDeadlock:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:LockNotBeforeTry:ERROR
-                -Xep:NonAtomicVolatileUpdate:ERROR -Xep:StaticGuardedByInstance:ERROR
-                -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadLocalUsage:ERROR
-                -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:WaitNotInLoop:ERROR
-                <!-- Errors: what differs between machines. -->
-                -Xep:DefaultCharset:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR
-                <!-- Errors: control flow, and tests that can't fail. -->
-                -Xep:AssertionFailureIgnored:ERROR -Xep:Finally:ERROR -Xep:MissingCasesInEnumSwitch:ERROR
-                -Xep:MissingFail:ERROR
-                <!-- Off: Javadoc here is for readers of the code, often only {@return ...} or tags. -->
-                -Xep:InvalidParam:OFF -Xep:MissingSummary:OFF
-                <!-- Off: taste. -->
-                -Xep:AnnotateFormatMethod:OFF -Xep:BadImport:OFF -Xep:CanonicalDuration:OFF -Xep:EffectivelyPrivate:OFF
-                -Xep:OperatorPrecedence:OFF -Xep:SameNameButDifferent:OFF -Xep:StringConcatToTextBlock:OFF
-                -Xep:UnnecessaryLambda:OFF
-                <!-- Off: records carry byte[], and nobody compares them. -->
-                -Xep:ArrayRecordComponent:OFF
-                <!-- Off: scores and numbers of scripts are doubles in Redis, and the longs in them below 2^53. -->
-                -Xep:LongDoubleConversion:OFF
-                <!-- Off: yields and priorities here are measured, and nothing depends on them. -->
-                -Xep:ThreadPriorityCheck:OFF
-                <!-- Off: values of enums are taken by number from replies of scripts, and by chance. -->
-                -Xep:EnumOrdinal:OFF
-                <!-- Off: addresses here are numbers, mostly of this machine. -->
-                -Xep:AddressSelection:OFF
-                ${error-prone.options}
-              </arg>
             </compilerArgs>
+            <!-- Only the profile lint loads Error Prone. Without a path, javac would run the annotation processors of all dependencies. -->
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -593,6 +548,115 @@
   </build>
 
   <profiles>
+    <!-- Error Prone uses internals of javac, and its last version for JDK 17 crashes on JDK 27. Builds for users set lint.skip. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <jdk>[17,26)</jdk>
+        <property>
+          <name>!lint.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- To try something out: -Dmaven.compiler.failOnWarning=false. What is an error below fails all the same. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>
+                    -Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.*
+                    <!-- Errors: results and resources that nobody takes care of. -->
+                    -Xep:FutureReturnValueIgnored:ERROR -Xep:StreamResourceLeak:ERROR -Xep:ModifiedButNotUsed:ERROR
+                    <!-- Errors: equality. -->
+                    -Xep:ArrayAsKeyOfSetOrMap:ERROR -Xep:BigDecimalEquals:ERROR -Xep:CollectionUndefinedEquality:ERROR
+                    -Xep:EqualsBrokenForNull:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:EqualsUnsafeCast:ERROR
+                    -Xep:InconsistentHashCode:ERROR -Xep:ReferenceEquality:ERROR -Xep:UndefinedEquals:ERROR
+                    <!-- Errors: time. -->
+                    -Xep:JavaDurationGetSecondsGetNano:ERROR -Xep:JavaInstantGetSecondsGetNano:ERROR
+                    -Xep:JavaPeriodGetDays:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:TimeInStaticInitializer:ERROR
+                    -Xep:TimeUnitConversionChecker:ERROR -Xep:TimeUnitMismatch:ERROR
+                    <!-- Errors: numbers. -->
+                    -Xep:BadComparable:ERROR -Xep:IntLongMath:ERROR -Xep:MathAbsoluteNegative:ERROR
+                    -Xep:NarrowCalculation:ERROR -Xep:NarrowingCompoundAssignment:ERROR
+                    <!-- Errors: threads. -->
+                    -Xep:ClassInitializationDeadlock:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:LockNotBeforeTry:ERROR
+                    -Xep:NonAtomicVolatileUpdate:ERROR -Xep:StaticGuardedByInstance:ERROR
+                    -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadLocalUsage:ERROR
+                    -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:WaitNotInLoop:ERROR
+                    <!-- Errors: what differs between machines. -->
+                    -Xep:DefaultCharset:ERROR -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR
+                    <!-- Errors: control flow, and tests that can't fail. -->
+                    -Xep:AssertionFailureIgnored:ERROR -Xep:Finally:ERROR -Xep:MissingCasesInEnumSwitch:ERROR
+                    -Xep:MissingFail:ERROR
+                    <!-- Off: Javadoc here is for readers of the code, often only {@return ...} or tags. -->
+                    -Xep:InvalidParam:OFF -Xep:MissingSummary:OFF
+                    <!-- Off: taste. -->
+                    -Xep:AnnotateFormatMethod:OFF -Xep:BadImport:OFF -Xep:CanonicalDuration:OFF -Xep:EffectivelyPrivate:OFF
+                    -Xep:OperatorPrecedence:OFF -Xep:SameNameButDifferent:OFF -Xep:StringConcatToTextBlock:OFF
+                    -Xep:UnnecessaryLambda:OFF
+                    <!-- Off: records carry byte[], and nobody compares them. -->
+                    -Xep:ArrayRecordComponent:OFF
+                    <!-- Off: scores and numbers of scripts are doubles in Redis, and the longs in them below 2^53. -->
+                    -Xep:LongDoubleConversion:OFF
+                    <!-- Off: yields and priorities here are measured, and nothing depends on them. -->
+                    -Xep:ThreadPriorityCheck:OFF
+                    <!-- Off: values of enums are taken by number from replies of scripts, and by chance. -->
+                    -Xep:EnumOrdinal:OFF
+                    <!-- Off: addresses here are numbers, mostly of this machine. -->
+                    -Xep:AddressSelection:OFF
+                    ${error-prone.options}
+                  </arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- The formatter also uses internals of javac. -->
+    <profile>
+      <id>later-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- Writes target/site/jacoco in each module, from that module's tests. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <includes>
+                <include>io/redtier/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- ./redtier test with the option "changed" builds the dependencies of the marked modules without testing them. -->
     <profile>
       <id>unmarked-module</id>

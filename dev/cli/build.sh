@@ -25,5 +25,5 @@ progress() {
 
 build_jars() {
   # In place of the shell: whoever stops the demo stops the build.
-  cd "$ROOT" && exec ./mvnw -B -ntp "$@" package -Dmaven.test.skip=true -Dspotless.check.skip=true -Derror-prone.options=-XepDisableAllChecks
+  cd "$ROOT" && exec ./mvnw -B -ntp "$@" package -Dmaven.test.skip=true -Dspotless.check.skip=true -Dlint.skip
 }

@@ -31,7 +31,8 @@ build_release() {
   git -C "$ROOT" archive "$2" | tar x -C "$source"
   # The chart of 0.2.0 calls itself 0.1.0, and would use the images of that version.
   sed -i -E "s/^(version|appVersion): .*/\1: $1/" "$source/helm/redtier/Chart.yaml"
-  (ROOT=$source build_jars -pl "operator,$(released_module "$1" sidecar)" -am)
+  # Versions before 1.2.0 do not know lint.skip.
+  (ROOT=$source build_jars -pl "operator,$(released_module "$1" sidecar)" -am -Derror-prone.options=-XepDisableAllChecks)
   touch "$source/built"
 }
 

@@ -5,7 +5,7 @@ LIBRARY_MODULES=runtime,testkit,testkit-yaml,spring/starter,spring/starter-test,
 
 # release_maven ARGUMENT...: tests and linters are left to the checks that precede a release.
 release_maven() {
-  cd "$SOURCE" && exec ./mvnw -B -ntp -Dmaven.test.skip=true -Dspotless.check.skip=true -Derror-prone.options=-XepDisableAllChecks \
+  cd "$SOURCE" && exec ./mvnw -B -ntp -Dmaven.test.skip=true -Dspotless.check.skip=true -Dlint.skip \
     "-Drepository.address=$SOURCE_URL" "$@"
 }
 
