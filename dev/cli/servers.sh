@@ -35,9 +35,9 @@ is_redis_7() {
 }
 
 # Tests that name no server expect Redis 7.0, the oldest supported version. They start the redis-server on PATH, and pods of the
-# embedded cluster start the one in /usr. If either has another version, both get the Redis of Debian 12.
+# embedded cluster start that of DEVCLUSTER_REDIS or /usr. If either has another version, both get the Redis of Debian 12.
 select_test_redis() {
-  if is_redis_7 redis-server && is_redis_7 "$(PATH=/usr/local/bin:/usr/bin command -v redis-server)"; then
+  if is_redis_7 redis-server && is_redis_7 "$(PATH=${DEVCLUSTER_REDIS:+$DEVCLUSTER_REDIS/bin:}/usr/local/bin:/usr/bin command -v redis-server)"; then
     return
   fi
   if has_server redis-7.0 || fetch_server redis-7.0; then

@@ -65,4 +65,4 @@ check_skips() {
     END { exit status }' "$ALLOWED_SKIPS" -
 }
 
-any_test_ran() { [ "$(test_results "$1" | grep -c '^\(passed\|failed\)')" != 0 ]; }
+any_test_ran() { [ "$(test_results "$1" | grep -cE '^(passed|failed)')" != 0 ]; }

@@ -5,12 +5,12 @@ SCRIPT_CHECKS=''
 
 check_scripts() {
   cd "$ROOT" && helm/check && dev/demo/image/check && dev/demo/check-tests && dev/release/check && dev/cli/check && dev/cli/check-parts \
-    && dev/kubernetes/policies/check
+    && dev/cli/check-machine && dev/cli/check-repeat && dev/kubernetes/policies/check
 }
 
 start_script_checks() {
   ensure_tools
-  ensure_programs shellcheck:shellcheck pyflakes3:pyflakes3 mypy:mypy
+  ensure_programs git:git shellcheck:shellcheck pyflakes3:pyflakes3 mypy:mypy
   SCRIPT_CHECKS_LOG=$(mktemp)
   # At the lowest priority, they use the time in which tests wait.
   (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &

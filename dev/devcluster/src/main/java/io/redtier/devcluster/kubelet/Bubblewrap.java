@@ -70,8 +70,7 @@ final class Bubblewrap {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() != 0) {
                 throw new IllegalStateException("containers can't be made here (" + output.replace('\n', ' ')
-                        + "): allow user namespaces, as with `sysctl -w kernel.unprivileged_userns_clone=1` or, on Ubuntu,"
-                        + " `sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`");
+                        + "): user namespaces are restricted; ./redtier cluster up names the remedy for this machine");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
