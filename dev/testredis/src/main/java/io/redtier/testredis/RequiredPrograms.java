@@ -19,15 +19,15 @@ public final class RequiredPrograms implements ExecutionCondition, TestWatcher {
                 .map(element -> element.getAnnotation(NeedsLinux.class))
                 .map(needs -> List.of(needs.programs()))
                 .or(() -> ofModule(context))
-                .map(programs -> require(context, programs))
+                .map(programs -> require(name(context), programs))
                 .orElseGet(() -> ConditionEvaluationResult.enabled("no program is required"));
     }
 
     /** Returns whether a test that needs these programs can run. */
-    public static ConditionEvaluationResult require(ExtensionContext context, List<String> programs) {
+    public static ConditionEvaluationResult require(String test, List<String> programs) {
         ConditionEvaluationResult result = Programs.condition(programs, System.getenv());
         if (result.isDisabled()) {
-            print(context, result.getReason().orElseThrow());
+            print(test, result.getReason().orElseThrow());
         }
         return result;
     }
@@ -40,13 +40,16 @@ public final class RequiredPrograms implements ExecutionCondition, TestWatcher {
 
     @Override
     public void testAborted(ExtensionContext context, Throwable cause) {
-        print(context, cause.getMessage());
+        print(name(context), cause.getMessage());
     }
 
     /** Maven prints only the number of skipped tests. */
-    private static void print(ExtensionContext context, String reason) {
-        String method =
-                context.getTestMethod().map(test -> "." + test.getName()).orElse("");
-        System.out.println("Skipped " + context.getRequiredTestClass().getSimpleName() + method + ": " + reason);
+    private static void print(String test, String reason) {
+        System.out.println("Skipped " + test + ": " + reason);
+    }
+
+    private static String name(ExtensionContext context) {
+        return context.getRequiredTestClass().getSimpleName()
+                + context.getTestMethod().map(test -> "." + test.getName()).orElse("");
     }
 }

@@ -43,7 +43,7 @@ public final class PolicyWorldExtension implements ExecutionCondition, Parameter
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return RequiredPrograms.require(context, List.of("redis-server"));
+        return RequiredPrograms.require(context.getDisplayName(), List.of("redis-server"));
     }
 
     @Override

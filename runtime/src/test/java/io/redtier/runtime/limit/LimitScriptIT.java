@@ -13,6 +13,7 @@ import io.redtier.runtime.limit.LimitTrial.Request;
 import io.redtier.runtime.limit.LimitTrial.Step;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.FewerTries;
+import io.redtier.runtime.testing.NeedsRedis;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.ServerLine;
@@ -41,6 +42,7 @@ import redis.clients.jedis.Jedis;
  * by one that the test moves, and its keys do not expire: what is out of date must count as nothing by itself.
  */
 @AddLifecycleHook(FewerTries.class)
+@AddLifecycleHook(NeedsRedis.class)
 class LimitScriptIT {
     private static RedisServers servers;
     private static final List<Jedis> ALL = new ArrayList<>();
