@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
  * Adds to the description of the API what holds for every endpoint: how it refuses, and an example for each value whose own
  * endpoint gives none. A name means the same thing wherever it stands.
  */
-@OpenApiFilter(OpenApiFilter.RunStage.BUILD)
+@OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class ApiDescription implements OASFilter {
     private static final Map<String, Object> EXAMPLES = Map.ofEntries(
             Map.entry("id", "7"),
