@@ -5,13 +5,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Skips the integration tests of a module unless the programs of its Maven property {@code it.programs} are installed, and
  * implements {@link NeedsLinux}. The parent POM registers this extension for all tests.
  */
-public final class RequiredPrograms implements ExecutionCondition, TestWatcher {
+public final class RequiredPrograms
+        implements ExecutionCondition, TestWatcher, LifecycleMethodExecutionExceptionHandler {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -41,6 +44,14 @@ public final class RequiredPrograms implements ExecutionCondition, TestWatcher {
     @Override
     public void testAborted(ExtensionContext context, Throwable cause) {
         print(name(context), cause.getMessage());
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable cause) throws Throwable {
+        if (cause instanceof TestAbortedException) {
+            testAborted(context, cause);
+        }
+        throw cause;
     }
 
     /** Maven prints only the number of skipped tests. */
