@@ -85,7 +85,7 @@ record InstanceReportCache(
      *
      * @param last the state before these reports
      */
-    InstanceReportCache compared(InstanceReportCache last, String version, Supplier<List<Host>> pods) {
+    InstanceReportCache compared(InstanceReportCache last, String workload, String version, Supplier<List<Host>> pods) {
         boolean settled = version.equals(podsVersion)
                 && reports.keySet().equals(last.reports.keySet())
                 && silent.awaited().isEmpty()
@@ -93,9 +93,9 @@ record InstanceReportCache(
         if (settled) {
             return this;
         }
-        SilentPods next = reports.isEmpty()
-                ? silent.withoutReports()
-                : silent.after(pods.get(), instances().reporting(), at);
+        Map<String, String> names = new TreeMap<>();
+        reports.forEach((id, report) -> names.put(id, report.instance()));
+        SilentPods next = reports.isEmpty() ? silent.withoutReports() : silent.after(workload, pods.get(), names, at);
         return new InstanceReportCache(revision, since, reports, complete, next, version, at);
     }
 
@@ -105,7 +105,10 @@ record InstanceReportCache(
     }
 
     Instances instances() {
-        return new Instances(List.copyOf(reports.values()), silent.awaited(), silent.ignored());
+        return new Instances(
+                List.copyOf(reports.values()),
+                silent.awaited().stream().map(Host::name).toList(),
+                silent.ignored().stream().map(Host::name).toList());
     }
 
     /** Returns whether the status may wait for the reports of a new document. A silent pod is shown immediately. */

@@ -79,7 +79,8 @@ public class InstanceReports {
             String podsVersion = pods.version(result.workload());
             if (last.mayOverlookPod(podsVersion)
                     || !last.next(document, now, settings.verifyEvery()).isAfter(now)) {
-                last = ask(result, document, last).compared(last, podsVersion, () -> pods.hosts(result.workload()));
+                last = ask(result, document, last)
+                        .compared(last, result.workload().name(), podsVersion, () -> pods.hosts(result.workload()));
                 now = clock.instant();
                 known.set(last);
             }

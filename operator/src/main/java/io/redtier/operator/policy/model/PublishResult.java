@@ -135,10 +135,5 @@ public record PublishResult(
         public Instances(List<InstanceReport> reports, List<String> silent) {
             this(reports, silent, List.of());
         }
-
-        /** The names under which instances report; one pod may hold several. */
-        public List<String> reporting() {
-            return reports.stream().map(InstanceReport::instance).toList();
-        }
     }
 }

@@ -23,7 +23,7 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
      *
      * @param sidecar whether it has an injected sidecar
      */
-    public record Host(String name, boolean ready, boolean sidecar) {}
+    public record Host(String name, String uid, boolean ready, boolean sidecar) {}
 
     /** Returns a value that changes when a pod of the workload becomes ready. Does not call the API server. */
     public String version(Workload workload) {
@@ -35,7 +35,8 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
         return all(workload).stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         || !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
-                .map(pod -> new Host(hostName(pod), isReady(pod), InjectedPod.hasSidecar(pod)))
+                .map(pod ->
+                        new Host(hostName(pod), pod.getMetadata().getUid(), isReady(pod), InjectedPod.hasSidecar(pod)))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ class InstanceReportCacheTest {
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration VERIFY = Duration.ofSeconds(30);
-    private static final Host A = new Host("a", true, false);
+    private static final Host A = new Host("a", "a", true, false);
     private static final ClusterId ONE = new ClusterId("shop", "one");
     private static final ClusterId OTHER = new ClusterId("shop", "other");
     private static final PolicyDocument DOCUMENT = PolicyDocument.of(
@@ -55,7 +55,8 @@ class InstanceReportCacheTest {
 
     @Test
     void aSilentPodIsShownImmediatelyAndAskedForSoon() {
-        InstanceReportCache missing = settled.compared(settled, "2", () -> List.of(A, new Host("b", true, false)));
+        InstanceReportCache missing =
+                settled.compared(settled, "catalog", "2", () -> List.of(A, new Host("b", "b", true, false)));
 
         assertThat(missing.instances().silent()).containsExactly("b");
         assertThat(missing.isFresh(NOW)).isFalse();
@@ -65,11 +66,12 @@ class InstanceReportCacheTest {
 
     @Test
     void podsAreListedOnlyAfterAChange() {
-        InstanceReportCache listed = settled.compared(settled, "1", () -> List.of(A));
+        InstanceReportCache listed = settled.compared(settled, "catalog", "1", () -> List.of(A));
 
         assertThat(listed.mayOverlookPod("1")).isFalse();
         assertThat(listed.mayOverlookPod("2")).isTrue();
-        assertThat(listed.compared(listed, "1", () -> fail("listed again"))).isEqualTo(listed);
+        assertThat(listed.compared(listed, "catalog", "1", () -> fail("listed again")))
+                .isEqualTo(listed);
     }
 
     private static String report(long generation) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.policy.watch.ReadyPods.Host;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,17 +14,22 @@ class SilentPodsTest {
     private SilentPods state = SilentPods.NONE;
 
     private static List<Host> ready(String... names) {
-        return Stream.of(names).map(name -> new Host(name, true, false)).toList();
+        return Stream.of(names).map(name -> new Host(name, name, true, false)).toList();
     }
 
     private List<String> awaitedAt(int second, List<Host> pods, String... reporting) {
-        state = state.after(pods, List.of(reporting), Instant.ofEpochSecond(second));
-        return state.awaited();
+        Map<String, String> instances = new HashMap<>();
+        for (String name : reporting) {
+            instances.put(instances.containsKey(name) ? name + " again" : name, name);
+        }
+        state = state.after("shop", pods, instances, Instant.ofEpochSecond(second));
+        return state.awaited().stream().map(Host::name).toList();
     }
 
     @Test
     void aPodThatIsNotReadyIsNotAwaitedAndReportsForNoOther() {
-        List<Host> pods = List.of(new Host("a", false, false), new Host("b", true, false), new Host("c", false, true));
+        List<Host> pods = List.of(
+                new Host("a", "a", false, false), new Host("b", "b", true, false), new Host("c", "c", false, true));
 
         assertThat(awaitedAt(0, pods, "a")).containsExactly("b");
     }
@@ -42,7 +49,33 @@ class SilentPodsTest {
         assertThat(awaitedAt(119, ready("a", "b"), "a")).containsExactly("b");
         assertThat(awaitedAt(120, ready("a", "b"), "a")).isEmpty();
         assertThat(awaitedAt(300, ready("a", "b", "c"), "a")).containsExactly("c");
-        assertThat(state.ignored()).containsExactly("b");
+        assertThat(state.ignored()).isEqualTo(ready("b"));
+    }
+
+    @Test
+    void anIgnoredPodStaysIgnoredWhileTheOnlyInstanceIsReplaced() {
+        awaitedAt(0, ready("a", "b"), "a");
+        awaitedAt(120, ready("a", "b"), "a");
+        state = state.withoutReports();
+
+        assertThat(awaitedAt(150, ready("b", "c"), "c")).isEmpty();
+    }
+
+    @Test
+    void aPodInheritsNothingFromAnEarlierPodOfItsName() {
+        Host other = new Host("a", "a", true, false);
+        List<Host> second = List.of(other, new Host("b", "second", true, false));
+        awaitedAt(0, ready("a", "b"), "a", "b");
+
+        assertThat(awaitedAt(10, second, "a", "b")).as("the earlier report").containsExactly("b");
+        assertThat(awaitedAt(130, second, "a")).isEmpty();
+        assertThat(awaitedAt(140, List.of(other, new Host("b", "third", true, false)), "a"))
+                .containsExactly("b");
+    }
+
+    @Test
+    void theReportOfAPodThatTheOperatorNeverSawCountsForNoOther() {
+        assertThat(awaitedAt(0, ready("shop-7d9f8b-x2k4c"), "shop-5c6db-q8w7z")).containsExactly("shop-7d9f8b-x2k4c");
     }
 
     @Test
@@ -56,7 +89,8 @@ class SilentPodsTest {
 
     @Test
     void aPodThatHasReportedOrHasASidecarIsAwaitedWithoutALimit() {
-        List<Host> pods = List.of(new Host("a", true, false), new Host("b", true, false), new Host("c", true, true));
+        List<Host> pods = List.of(
+                new Host("a", "a", true, false), new Host("b", "b", true, false), new Host("c", "c", true, true));
         awaitedAt(0, pods, "a", "b");
         state = state.withoutReports();
         awaitedAt(60, pods, "a");
