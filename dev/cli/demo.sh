@@ -73,8 +73,10 @@ demo() {
   ensure_tools
   stop_leftover
   # Before the build, so that neither a failure nor a prompt of sudo comes minutes later.
-  [ -z "$story" ] || read -ra programs <<<"$(sed -n 's/^ensure_programs //p' "$ROOT/dev/demo/stories/$story" | xargs)"
-  ensure_programs "${programs[@]}"
+  if [ -n "$story" ] && [ "$needs" != nothing ]; then
+    read -ra programs <<<"$(sed -n 's/^\(.*CONTEXT.* || \)\?ensure_programs //p' "$ROOT/dev/demo/stories/$story" | xargs)"
+    ensure_programs "${programs[@]}"
+  fi
   [[ "$needs" != *" valkey" ]] || ensure_servers valkey-8.0
   local servers=()
   [ -z "$story" ] || read -ra servers <<<"$(sed -n 's/^# servers: //p' "$ROOT/dev/demo/stories/$story")"
