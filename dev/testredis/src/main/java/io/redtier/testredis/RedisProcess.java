@@ -23,17 +23,15 @@ public final class RedisProcess implements AutoCloseable {
         this.password = password;
         List<String> command =
                 new ArrayList<>(List.of(program, "--bind", host, "--port", Integer.toString(PORT), "--save", ""));
+        // Other servers identify this one by its source address, which would otherwise be 127.0.0.1.
+        command.addAll(List.of("--bind-source-addr", host));
         command.addAll(options);
         this.process = Processes.start(command, directory.resolve(host + ".log"), this::connect);
     }
 
     /** Starts a server without a password. The options are directives and their values, as redis-server takes them. */
     public static RedisProcess start(Path directory, String... options) {
-        String host = loopbackAddress(201);
-        // Other nodes of a Redis Cluster identify it by its source address.
-        List<String> all = new ArrayList<>(List.of("--bind-source-addr", host));
-        all.addAll(List.of(options));
-        return new RedisProcess("redis-server", directory, host, null, all);
+        return new RedisProcess("redis-server", directory, loopbackAddress(201), null, List.of(options));
     }
 
     public static RedisProcess withPassword(Path directory, String password, String... options) {

@@ -96,12 +96,13 @@ public final class ForeignServers implements AutoCloseable {
             Path file = Files.writeString(directory.resolve(host + ".conf"), """
                     port 26379
                     bind %s
+                    sentinel announce-ip %s
                     requirepass %s
                     sentinel monitor mymaster %s 6379 1
                     sentinel auth-pass mymaster %s
                     sentinel down-after-milliseconds mymaster 2000
                     """.formatted(
-                            host, SENTINEL_PASSWORD, primary.host(), PASSWORD));
+                            host, host, SENTINEL_PASSWORD, primary.host(), PASSWORD));
             Process process = new ProcessBuilder(program, file.toString(), "--sentinel")
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve(host + ".log").toFile())
