@@ -11,9 +11,7 @@ import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.users.UserPlan;
 import io.redtier.operator.rediscluster.users.UserPlans;
 import io.redtier.testredis.ServerLine;
-import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -353,27 +351,6 @@ public final class LocalPods implements AutoCloseable {
     @Override
     public void close() {
         pods.keySet().forEach(this::kill);
-        pods.keySet().forEach(this::closeProbeConnections);
-        // A background script outlives a Redis process that has exited. A container runtime would kill it.
-        String scripts = directory.resolve("config") + "/";
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(scripts))
-                .forEach(ProcessHandle::destroyForcibly);
-    }
-
-    /** A container runtime would kill them with the container. */
-    private void closeProbeConnections(String name) {
-        File[] pipes = directory
-                .resolve("run-" + pods.get(name).uid())
-                .toFile()
-                .listFiles((run, file) -> (file.startsWith("connection-") && !file.endsWith(".replies"))
-                        || file.equals("reserved-connection"));
-        for (File pipe : pipes == null ? new File[0] : pipes) {
-            try (RandomAccessFile commands = new RandomAccessFile(pipe, "rw")) {
-                commands.writeBytes("quit\n");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        PodProcesses.killAllWith("REDTIER_CONFIG=" + directory.resolve("config"));
     }
 }
