@@ -73,7 +73,30 @@ public final class SlotOwnership {
                         taken[0] = taken[0].and(free);
                     }
                 });
+        for (ShardNode node : up) {
+            Slots released = released(node).without(taken[0]);
+            if (!released.isEmpty()) {
+                owned.merge(node.id(), released, Slots::and);
+                taken[0] = taken[0].and(released);
+            }
+        }
         return owned;
+    }
+
+    /**
+     * Returns the slots that this node and another one import from each other, as an interrupted reversal of a migration
+     * leaves them. Either node can be the owner, and claims the slots when the migration continues.
+     */
+    private Slots released(ShardNode node) {
+        return Slots.of(node.migratingSlots().importing().entrySet().stream()
+                .filter(mark -> byId.containsKey(mark.getValue())
+                        && node.id()
+                                .equals(byId.get(mark.getValue())
+                                        .migratingSlots()
+                                        .importing()
+                                        .get(mark.getKey())))
+                .map(Map.Entry::getKey)
+                .toList());
     }
 
     /** The nodes that answer and replicate the one with this id, which may be absent. */

@@ -22,6 +22,17 @@ class BlockedMigrationsTest {
     private final BlockedMigrations held = new BlockedMigrations(memory, time.withZone(ZoneOffset.UTC));
 
     @Test
+    void doublesThePauseAfterEachReversal() {
+        for (int minutes : new int[] {1, 2, 4, 8, 16, 32, 60, 60}) {
+            held.block("c1", new MigrationRefusedException(Slots.range(7, 7), Set.of(), "rejected", true));
+            pass(Duration.ofMinutes(minutes).minusSeconds(1));
+            assertThat(held.of("c1").slots()).hasToString("7");
+            pass(Duration.ofSeconds(1));
+            assertThat(held.of("c1").slots().isEmpty()).isTrue();
+        }
+    }
+
+    @Test
     void whatWasRefusedIsLeftAloneForAMinuteAndToldOfUntilTheNextTryHasShown() {
         held.block("c1", new MigrationRefusedException(Slots.range(7, 7), Set.of("shop-1"), "first"));
         held.block("c1", new MigrationRefusedException(Slots.range(9, 9), Set.of(), "second"));

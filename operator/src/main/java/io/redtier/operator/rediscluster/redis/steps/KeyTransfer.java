@@ -2,13 +2,11 @@ package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.sharding.Slots;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
@@ -25,9 +23,6 @@ final class KeyTransfer {
     private static final int KEYS = 100;
 
     private static final long BYTES = 1 << 20;
-
-    /** How many keys of a slot are looked at in one answer. */
-    private static final int MOST_KEYS = 10_000;
 
     /** Limit of what is sent before the answers are read. */
     private static final int MIGRATES = 8;
@@ -66,16 +61,13 @@ final class KeyTransfer {
         this.largestBytes = largestBytes;
     }
 
-    /** A key that is there to be moved; memory in bytes. */
-    private record Key(int slot, byte[] name, long memory) {}
-
     /**
-     * Looks at the keys of {@code slots} before any of them moves; where there are very many, at most of them.
+     * Looks at the keys of {@code slots} before any of them moves. {@link SlotCheck} handles slots with very many keys.
      *
      * @throws MigrationRefusedException if one of them is too large
      */
     void requireMovable(Slots slots) {
-        keys(slots, MOST_KEYS).forEach(this::requireMovable);
+        keys(slots, SlotScan.MOST_KEYS).forEach(this::requireMovable);
     }
 
     /**
@@ -89,10 +81,10 @@ final class KeyTransfer {
         // While a slot is marked, the source makes no new keys in it: what is empty stays empty.
         Slots left = slots;
         while (!left.isEmpty()) {
-            List<Key> keys = keys(left, KEYS);
+            List<SlotKey> keys = keys(left, KEYS);
             keys.forEach(this::requireMovable);
             migrate(keys);
-            left = Slots.of(keys.stream().map(Key::slot).distinct().toList());
+            left = Slots.of(keys.stream().map(SlotKey::slot).distinct().toList());
             if (!left.isEmpty() && enough.getAsBoolean()) {
                 return false;
             }
@@ -101,35 +93,16 @@ final class KeyTransfer {
     }
 
     /** @param most how many of each slot */
-    private List<Key> keys(Slots slots, int most) {
-        int[] numbers = slots.stream().toArray();
-        List<Key> keys = new ArrayList<>();
-        try (Pipeline pipeline = from.pipelined()) {
-            List<Response<Object>> names = IntStream.of(numbers)
-                    .mapToObj(slot -> pipeline.sendCommand(
-                            Command.CLUSTER, "GETKEYSINSLOT", String.valueOf(slot), String.valueOf(most)))
-                    .toList();
-            pipeline.sync();
-            List<Response<Object>> memory = new ArrayList<>();
-            for (Response<Object> ofSlot : names) {
-                for (Object name : (List<?>) ofSlot.get()) {
-                    memory.add(pipeline.sendCommand(Command.MEMORY, SafeEncoder.encode("USAGE"), (byte[]) name));
-                }
-            }
-            pipeline.sync();
-            int next = 0;
-            for (int i = 0; i < numbers.length; i++) {
-                for (Object name : (List<?>) names.get(i).get()) {
-                    Object bytes = memory.get(next++).get();
-                    keys.add(new Key(numbers[i], (byte[]) name, bytes == null ? 0 : (Long) bytes));
-                }
-            }
-        }
-        return keys;
+    private List<SlotKey> keys(Slots slots, int most) {
+        return SlotKey.measure(from, SlotScan.firstKeys(from, slots, most), false);
     }
 
-    private void requireMovable(Key key) {
-        if (key.memory() > largestBytes) {
+    boolean isTooLarge(SlotKey key) {
+        return key.memory() > largestBytes;
+    }
+
+    void requireMovable(SlotKey key) {
+        if (isTooLarge(key)) {
             throw refused(
                     key,
                     "uses " + key.memory() / (1 << 20) + " MiB: migrating it would block " + source
@@ -138,16 +111,13 @@ final class KeyTransfer {
         }
     }
 
-    private static MigrationRefusedException refused(Key key, String why) {
-        return new MigrationRefusedException(
-                Slots.of(List.of(key.slot())),
-                Set.of(),
-                "the key " + new String(key.name(), StandardCharsets.UTF_8) + " in slot " + key.slot() + " " + why);
+    private static MigrationRefusedException refused(SlotKey key, String why) {
+        return new MigrationRefusedException(Slots.of(List.of(key.slot())), Set.of(), key.describe() + " " + why);
     }
 
-    private void migrate(List<Key> keys) {
-        List<List<Key>> together = new ArrayList<>();
-        for (List<Key> command : commands(keys)) {
+    private void migrate(List<SlotKey> keys) {
+        List<List<SlotKey>> together = new ArrayList<>();
+        for (List<SlotKey> command : commands(keys)) {
             // What lies in its buffer a node carries out before it turns to others, who would take it for failed.
             boolean alone = command.get(0).memory() > BYTES;
             if (alone || together.size() == MIGRATES) {
@@ -163,7 +133,7 @@ final class KeyTransfer {
         send(together);
     }
 
-    private void send(List<List<Key>> commands) {
+    private void send(List<List<SlotKey>> commands) {
         if (commands.isEmpty()) {
             return;
         }
@@ -186,7 +156,7 @@ final class KeyTransfer {
     }
 
     /** Of several keys the one that can't be moved is found by trying each alone. */
-    private void failed(List<Key> command, JedisDataException failure) {
+    private void failed(List<SlotKey> command, JedisDataException failure) {
         String message = String.valueOf(failure.getMessage());
         boolean targetRefuses = NO_KEY_AT_ALL.matcher(message).find();
         if (!targetRefuses && !KEY_AT_FAULT.matcher(message).find()) {
@@ -211,11 +181,11 @@ final class KeyTransfer {
     }
 
     /** Keys of one command are of one slot, or Redis refuses it. */
-    private static List<List<Key>> commands(List<Key> keys) {
-        List<List<Key>> commands = new ArrayList<>();
-        List<Key> last = new ArrayList<>();
+    private static List<List<SlotKey>> commands(List<SlotKey> keys) {
+        List<List<SlotKey>> commands = new ArrayList<>();
+        List<SlotKey> last = new ArrayList<>();
         long bytes = 0;
-        for (Key key : keys) {
+        for (SlotKey key : keys) {
             boolean fits = last.isEmpty() || last.get(0).slot() == key.slot() && bytes + key.memory() <= BYTES;
             if (!fits) {
                 commands.add(last);
@@ -231,15 +201,15 @@ final class KeyTransfer {
         return commands;
     }
 
-    private static long patienceMillis(List<Key> command) {
-        return MIGRATE_MILLIS + command.stream().mapToLong(Key::memory).sum() / BYTES_PER_MILLI;
+    private static long patienceMillis(List<SlotKey> command) {
+        return MIGRATE_MILLIS + command.stream().mapToLong(SlotKey::memory).sum() / BYTES_PER_MILLI;
     }
 
     /**
      * Where a key is on both nodes, the source's holds: it answers for what it has, and the other is of a move that broke
      * off.
      */
-    private byte[][] arguments(List<Key> command) {
+    private byte[][] arguments(List<SlotKey> command) {
         List<String> words = new ArrayList<>(List.of(
                 address,
                 String.valueOf(RedisPorts.REDIS),

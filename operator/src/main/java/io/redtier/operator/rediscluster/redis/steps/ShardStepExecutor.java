@@ -32,6 +32,7 @@ import java.util.List;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClusterFailoverOption;
 import redis.clients.jedis.args.ClusterResetType;
+import redis.clients.jedis.args.FlushMode;
 import redis.clients.jedis.args.FunctionRestorePolicy;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -44,6 +45,7 @@ import redis.clients.jedis.exceptions.JedisException;
 final class ShardStepExecutor {
 
     private final Connections connections;
+    private final MigrationMemory migrations = new MigrationMemory();
 
     ShardStepExecutor(Connections connections) {
         this.connections = connections;
@@ -107,7 +109,9 @@ final class ShardStepExecutor {
             try (Jedis node = open(erase.node(), credentials)) {
                 ReplicationKey.renew(node, credentials.keyGeneration()); // nobody is to copy it while it is empty
                 if (erase.node().primaryId().isEmpty()) {
-                    node.flushAll(); // a primary that holds keys refuses to be reset, a replica to be flushed
+                    // Freeing many gigabytes would block Redis until its liveness probe fails.
+                    node.flushAll(
+                            FlushMode.ASYNC); // a primary that holds keys refuses to be reset, a replica to be flushed
                 }
                 node.clusterReset(ClusterResetType.HARD);
             }
@@ -146,6 +150,9 @@ final class ShardStepExecutor {
         List<Jedis> others = new ArrayList<>();
         try (Jedis from = open(step.from(), credentials);
                 Jedis to = open(step.to(), credentials)) {
+            if (step.isBegun() && new SlotReversal(from, to, step).resume()) {
+                return;
+            }
             step.others().forEach(other -> others.add(open(other, credentials)));
             if (step.to().slots().isEmpty()) {
                 // Every primary has functions of its own, and clients expect them wherever a slot goes.
@@ -153,7 +160,7 @@ final class ShardStepExecutor {
             }
             List<String> login = login(to, credentials);
             if (!new AtomicSlotMigration(from, to, step, login).move()) {
-                new SlotMigrator(from, to, others, step, login).move();
+                new SlotMigrator(from, to, others, step, login, migrations).move();
             }
         } finally {
             others.forEach(Jedis::close);

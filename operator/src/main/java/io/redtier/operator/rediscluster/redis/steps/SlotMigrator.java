@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
@@ -13,6 +14,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Slot migration: moves slots between two primaries while clients use them. Each slot goes in the order of
@@ -40,10 +42,14 @@ final class SlotMigrator {
     private final List<Jedis> others;
     private final MoveSlots step;
     private final KeyTransfer keys;
+    private final MigrationMemory memory;
+    private final MigrationMemory.Route route;
     private final long end = System.nanoTime() + PIECE.toNanos();
 
     /** @param login the words of MIGRATE by which the source logs in to the target; none where anybody may */
-    SlotMigrator(Jedis from, Jedis to, List<Jedis> others, MoveSlots step, List<String> login) {
+    SlotMigrator(Jedis from, Jedis to, List<Jedis> others, MoveSlots step, List<String> login, MigrationMemory memory) {
+        this.memory = memory;
+        this.route = MigrationMemory.Route.of(from, to);
         this.from = from;
         this.to = to;
         this.others = others;
@@ -65,20 +71,29 @@ final class SlotMigrator {
         List<JedisDataException> refusals = new ArrayList<>();
         do {
             try {
-                Slots some = new TargetMemory(from, to, step).select(next(left));
-                if (!moveKeys(some)) {
+                TargetMemory target = new TargetMemory(from, to, step);
+                Slots some = target.select(next(left));
+                // Clients wait for a migration that has begun, so its keys are checked as they move.
+                boolean checked =
+                        step.isBegun() || memory.check(route).passes(from, some, left, keys, target, this::timeIsUp);
+                if (!checked || !moveKeys(some)) {
                     break;
                 }
                 setSlots(to, some, "NODE", step.to().id());
                 setSlots(from, some, "NODE", step.to().id());
+                memory.forgetScans(route, some);
                 moved = moved.and(some);
                 left = left.without(some);
             } catch (MigrationRefusedException e) {
                 Slots stopped = e.targets().isEmpty() ? e.slots() : left;
-                refusals.add(cancel(stopped, e));
+                cancel(stopped, e).ifPresent(refusals::add);
                 left = left.without(stopped);
+            } catch (JedisException e) {
+                // An interrupted MIGRATE can leave copies of keys that a scan has already passed.
+                memory.forgetScans(route, left);
+                throw e;
             }
-        } while (!left.isEmpty() && System.nanoTime() < end);
+        } while (!left.isEmpty() && !timeIsUp());
         for (Jedis other : others) {
             setSlots(other, moved, "NODE", step.to().id());
         }
@@ -110,7 +125,8 @@ final class SlotMigrator {
                         calledOff.stream()
                                 .flatMap(refusal -> refusal.targets().stream())
                                 .collect(Collectors.toSet()),
-                        message);
+                        message,
+                        calledOff.stream().anyMatch(MigrationRefusedException::isReversed));
     }
 
     private static boolean isOfKeysAlone(JedisDataException refusal) {
@@ -120,10 +136,13 @@ final class SlotMigrator {
 
     /** @return whether no key is left; false when time is up */
     private boolean moveKeys(Slots slots) {
-        keys.requireMovable(slots);
         mark(slots);
         // What is on its way had better be done than left to the next call, unless it is a lot.
         return keys.move(slots, () -> System.nanoTime() > end + PIECE.toNanos());
+    }
+
+    private boolean timeIsUp() {
+        return System.nanoTime() >= end;
     }
 
     private void mark(Slots slots) {
@@ -133,12 +152,11 @@ final class SlotMigrator {
 
     /**
      * Cancels a migration by removing the marks, so that a failover of either node hides nothing and everything else
-     * can continue. Where keys went ahead that is not possible: until all are there, the marks lead clients to them,
-     * also where a replica that has taken over from one of the nodes knows nothing of them.
+     * can continue. Slots with keys on the target keep their marks, and their migration is reversed.
      *
-     * @return what is to be said of it
+     * @return the error to report; empty while the reversal is being prepared
      */
-    private JedisDataException cancel(Slots slots, MigrationRefusedException reason) {
+    private Optional<JedisDataException> cancel(Slots slots, MigrationRefusedException reason) {
         Slots begun = filled(to, slots);
         Slots untouched = slots.without(begun);
         setSlots(from, untouched, "STABLE");
@@ -147,19 +165,35 @@ final class SlotMigrator {
         Slots late = filled(to, untouched);
         Slots ahead = begun.and(late);
         mark(ahead);
-        if (!ahead.isEmpty()) {
-            return new JedisDataException(reason.getMessage() + ". Other keys of slots " + ahead
-                    + " have already been moved, so no pods are replaced until the migration finishes");
+        return ahead.isEmpty() ? Optional.of(reason) : reverse(ahead, reason);
+    }
+
+    private Optional<JedisDataException> reverse(Slots slots, MigrationRefusedException reason) {
+        try {
+            return new SlotReversal(from, to, step).reverse(slots, memory, route, this::timeIsUp)
+                    ? Optional.of(
+                            new MigrationRefusedException(reason.slots(), reason.targets(), reason.getMessage(), true))
+                    : Optional.empty();
+        } catch (JedisDataException e) {
+            return Optional.of(new JedisDataException(
+                    reason.getMessage() + ". Other keys of slots " + slots
+                            + " have already been moved, and cannot move back: " + e.getMessage()
+                            + ". No pods are replaced until the migration finishes",
+                    e));
         }
-        return reason;
     }
 
     /** Those of the slots that the node has keys of. */
     static Slots filled(Jedis node, Slots slots) {
+        return withMoreKeys(node, slots, 0);
+    }
+
+    /** Returns the slots of which the node has more than {@code count} keys. */
+    static Slots withMoreKeys(Jedis node, Slots slots, int count) {
         List<Long> keys = countKeys(node, slots);
         int[] numbers = slots.stream().toArray();
         return Slots.of(IntStream.range(0, numbers.length)
-                .filter(i -> keys.get(i) > 0)
+                .filter(i -> keys.get(i) > count)
                 .mapToObj(i -> numbers[i])
                 .toList());
     }

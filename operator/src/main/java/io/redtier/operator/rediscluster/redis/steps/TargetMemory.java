@@ -16,7 +16,7 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * Selects the slots of a migration that fit into the memory of the target. Slots differ in size, because all keys of a
- * hash tag share one slot, and a slot whose first keys have moved cannot be moved back. Not thread-safe.
+ * hash tag share one slot. Not thread-safe.
  */
 final class TargetMemory {
 
@@ -44,13 +44,10 @@ final class TargetMemory {
         InfoReply target = InfoReply.parse(to.info("memory"));
         long limit = target.number("maxmemory");
         // A begun migration must finish, and a target above its limit rejects the first key itself.
-        if (step.isBegun()
-                || limit == 0
-                || target.text("maxmemory_policy").startsWith("allkeys-")
-                || target.usedBytes() > limit) {
+        if (step.isBegun() || !canFillUp(target) || target.usedBytes() > limit) {
             return slots;
         }
-        long room = Math.max(0, limit / 100 * Resharding.FULL_PERCENT - target.usedBytes());
+        long room = room(target);
         InfoReply source = InfoReply.parse(from.info("memory"));
         if (source.usedBytes() - source.number("used_memory_startup") <= room) {
             return slots;
@@ -71,6 +68,24 @@ final class TargetMemory {
             count++;
         } while (count < numbers.length && System.nanoTime() < end);
         return slots.lowest(count);
+    }
+
+    /** Throws a {@link MigrationRefusedException} unless a slot of this measured size fits. */
+    void requireRoom(int slot, long bytes) {
+        InfoReply target = InfoReply.parse(to.info("memory"));
+        if (canFillUp(target) && bytes > room(target)) {
+            throw refusal(slot, bytes, room(target), target.number("maxmemory"));
+        }
+    }
+
+    /** Returns whether a Redis node can reject keys for lack of memory. */
+    static boolean canFillUp(InfoReply memory) {
+        return memory.number("maxmemory") > 0
+                && !memory.text("maxmemory_policy").startsWith("allkeys-");
+    }
+
+    private static long room(InfoReply target) {
+        return Math.max(0, target.number("maxmemory") / 100 * Resharding.FULL_PERCENT - target.usedBytes());
     }
 
     private long bytes(int slot, long keys) {

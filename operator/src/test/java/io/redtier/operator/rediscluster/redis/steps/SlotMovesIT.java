@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardsHealth;
 import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
 import io.redtier.operator.rediscluster.sharding.Slots;
+import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -200,11 +201,9 @@ class SlotMovesIT {
         }
         // As after a failover of the source: its successor knows nothing of the key that went ahead.
         leaveHalfMoved("{large}-2", source, target, false, true);
-        assertThatThrownBy(() -> shards.execute(move))
-                .isInstanceOf(JedisDataException.class)
-                .isNotInstanceOf(MigrationRefusedException.class)
-                .hasMessageContaining("have already been moved");
-        assertThat(shards.plan().steps()).as("it is to be finished").isNotEmpty();
+        await("the migration is reversed").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(
+                        () -> shards.execute(move))
+                .isInstanceOf(MigrationRefusedException.class));
         try (RedisClusterClient client = shards.client()) {
             assertThat(client.get("{large}-2")).isEqualTo("small");
         }
@@ -268,6 +267,10 @@ class SlotMovesIT {
 
         shards.execute(new Erase(node, "test"));
 
+        try (Jedis erased = shards.open(node.pod())) {
+            await("the keys are freed in the background")
+                    .until(() -> InfoReply.parse(erased.info("memory")).number("lazyfreed_objects") > 0);
+        }
         assertThat(shards.node(node.pod()).isBlank()).isTrue();
         assertThat(shards.node(node.pod()).id()).isNotEqualTo(node.id());
         shards.untilHealthy();
