@@ -11,8 +11,11 @@ import java.util.stream.Stream;
 /** Messages that are read at a glance: what is so first, and what to do last. Pure. */
 public final class Brief {
 
-    /** The most characters of a message in a condition or an Event; the whole text is in {@code status.details}. */
+    /** The most characters of a message, unless its remedy needs more; the whole text is in {@code status.details}. */
     public static final int MOST = 200;
+
+    /** The most characters of any message, as for the note of an Event. */
+    public static final int LONGEST = 1024;
 
     private static final String GAP = " ... ";
 
@@ -42,15 +45,44 @@ public final class Brief {
 
     private Brief() {}
 
+    /** Returns the message for a condition or an Event. A message stays long if its short form would lack a remedy. */
+    public static String of(String text) {
+        if (text.length() <= MOST) {
+            return text;
+        }
+        String brief = summary(text);
+        // The summary has the approval, or says where to find it.
+        List<String> remedies = Remedies.in(APPROVAL.matcher(text).replaceAll(""));
+        if (remedies.stream().allMatch(brief::contains) && !text.contains(GAP)) {
+            return brief;
+        }
+        return text.length() <= LONGEST ? text : aroundFirstRemedy(text, remedies);
+    }
+
+    /** Shortens text that a message quotes, such as the error of an instance, whose remedy is at its end. */
+    public static String quote(String text, int most) {
+        int half = (most - GAP.length()) / 2;
+        return text.length() <= most ? text : text.substring(0, half) + GAP + text.substring(text.length() - half);
+    }
+
+    /** Returns the beginning, and as much as fits from the problem before the first remedy onward. */
+    private static String aroundFirstRemedy(String text, List<String> remedies) {
+        int remedy = remedies.isEmpty() ? 0 : text.indexOf(remedies.get(0));
+        String kept = remedy <= 2 * MOST
+                ? text
+                : beginning(text, cut(text, MOST))
+                        + GAP
+                        + text.substring(cut(text, remedy - MOST)).strip();
+        String ending = GAP + "See status.details for the rest";
+        return kept.length() <= LONGEST ? kept : beginning(kept, cut(kept, LONGEST - ending.length())) + ending;
+    }
+
     /**
      * Returns the text itself if it is short; else its beginning, and its last sentence if there is room. A command or
      * an approval is kept whole or left out, and never follows the beginning of another item of a list. An error reply
      * of Redis takes precedence over the last sentence.
      */
-    public static String of(String text) {
-        if (text.length() <= MOST) {
-            return text;
-        }
+    static String summary(String text) {
         String plain = REPETITION.matcher(text).replaceAll("");
         String brief = plain.length() <= MOST ? plain : shorten(plain);
         return REDIS_ERROR
@@ -106,7 +138,7 @@ public final class Brief {
     /** The whole messages of conditions that have a short one; null when there is none, as a status has it. */
     public static List<ConditionDetail> details(Collection<StatusCondition> conditions) {
         List<ConditionDetail> details = conditions.stream()
-                .filter(condition -> condition.message().length() > MOST)
+                .filter(condition -> condition.message().length() > MOST && !GitOpsConditions.isCopy(condition))
                 .map(condition -> new ConditionDetail(condition.type(), condition.message()))
                 .toList();
         return details.isEmpty() ? null : details;

@@ -58,7 +58,11 @@ public final class GitOpsConditions {
                 unapplied.stream().findFirst());
     }
 
-    /** The message is shortened here, so that {@code status.details} has the full text only once. */
+    /** Returns whether the condition repeats the message of another condition. */
+    static boolean isCopy(StatusCondition condition) {
+        return condition.is(Stalled.TYPE) || condition.is(Reconciling.TYPE);
+    }
+
     private static StatusCondition copy(ConditionType type, StatusCondition cause) {
         return new StatusCondition(type.name(), type.bad(), cause.reason(), Brief.of(cause.message()));
     }

@@ -408,7 +408,7 @@ public final class PolicyWorld implements AutoCloseable {
     /** Of all that any test has made the operator tell. */
     private void assertEventsAreShort() {
         assertThat(client.v1().events().inAnyNamespace().list().getItems())
-                .allSatisfy(event -> assertThat(event.getMessage()).hasSizeLessThanOrEqualTo(Brief.MOST));
+                .allSatisfy(event -> assertThat(event.getMessage()).isEqualTo(Brief.of(event.getMessage())));
     }
 
     @Override

@@ -12,6 +12,42 @@ class BriefTest {
             "To allow it: kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=3f2a90c41d";
 
     @Test
+    void quotesBothEndsOfALongError() {
+        assertThat(Brief.quote("cannot load " + "x".repeat(500) + "; upgrade the library", 100))
+                .startsWith("cannot load")
+                .endsWith("upgrade the library")
+                .hasSizeLessThanOrEqualTo(100);
+    }
+
+    @Test
+    void keepsTheAlternativeToAnApproval() {
+        String text = "shop-0 " + "waits ".repeat(30) + "for its volume. Bring its Kubernetes node back. " + COMMAND;
+
+        assertThat(Brief.of(text)).contains("Bring its Kubernetes node back", COMMAND);
+    }
+
+    @Test
+    void keepsARemedyWhereverItIs() {
+        for (String remedy : List.of(
+                "Split or delete the key, or raise spec.cluster.nodeTimeout",
+                "If the volume is full, expand it",
+                "Set " + "a long list of fields, ".repeat(8) + "or none")) {
+            for (String cause : List.of("failed", "failed: OOM command not allowed")) {
+                for (int words = 0; words < 300; words += 13) {
+                    for (String rest : List.of("", ". No pods are replaced", "; shop-1 " + "waits ".repeat(words))) {
+                        String brief = Brief.of("shop-0 " + "word ".repeat(words) + cause + ". " + remedy + rest);
+
+                        assertThat(brief).startsWith("shop-0 ").contains(remedy).hasSizeLessThanOrEqualTo(1024);
+                        assertThat(Brief.of(brief))
+                                .as("the Event of a condition")
+                                .isEqualTo(brief);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
     void aLongMessageKeepsWhatIsSoAndWhatToDo() {
         String text = "shop-0 holds keys and the primary none. " + "Its volume was written by another one. ".repeat(9)
                 + COMMAND;
@@ -34,18 +70,20 @@ class BriefTest {
     }
 
     @Test
-    void doesNotAppendTheCommandOfAnotherItem() {
+    void keepsACommandWithItsOwnItem() {
         String text = "slots 0-5460 are unserved " + "and wait ".repeat(20)
                 + "; slots 5461-10922 have a foreign owner. If this persists, run CLUSTER FORGET abc on every node";
 
-        assertThat(Brief.of(text)).startsWith("slots 0-5460").doesNotContain("CLUSTER FORGET");
+        assertThat(Brief.of(text))
+                .startsWith("slots 0-5460")
+                .contains("slots 5461-10922 have a foreign owner. If this persists, run CLUSTER FORGET abc");
     }
 
     @Test
     void keepsACommandWholeOrLeavesItOut() {
         for (String command : List.of(COMMAND, "kubectl delete pod shop-0 -n shop --force", "CLUSTER FORGET abc")) {
             for (int words = 1; words < 50; words++) {
-                String brief = Brief.of("word ".repeat(words) + command + ". " + "more ".repeat(50));
+                String brief = Brief.summary("word ".repeat(words) + command + ". " + "more ".repeat(50));
 
                 assertThat(brief).hasSizeLessThanOrEqualTo(Brief.MOST);
                 assertThat(brief.replace(command, "")).doesNotContain("To ", "kubectl", "CLUSTER");
@@ -65,8 +103,7 @@ class BriefTest {
 
             assertThat(Brief.of(text))
                     .startsWith("spec.config.notify-keyspace-events")
-                    .contains("ERR Invalid event class character")
-                    .hasSizeLessThanOrEqualTo(Brief.MOST);
+                    .contains("Invalid event class character", "Correct or remove it");
         }
     }
 
@@ -74,7 +111,7 @@ class BriefTest {
     void leavesOutTheIntroductionOfAnOmittedCommand() {
         String text = "word ".repeat(30) + "ends. To keep the volume: kubectl patch pv " + "x".repeat(150);
 
-        assertThat(Brief.of(text)).endsWith("ends. ...");
+        assertThat(Brief.summary(text)).endsWith("ends. ...");
     }
 
     private static String lostSlots(String slots, String id) {

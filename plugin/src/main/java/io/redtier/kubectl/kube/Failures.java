@@ -14,7 +14,7 @@ final class Failures {
     /** The beginning of the message for a request that RBAC denies. */
     static final String DENIED = "permission denied: ";
 
-    private static final int LONGEST = 400;
+    private static final int LONGEST = 1024;
 
     private static final Pattern FROM_SERVER = Pattern.compile("Error from server(?: \\((\\w+)\\))?: (.*)");
     private static final Pattern PREFIX = Pattern.compile("^(error|Error): ");
@@ -43,7 +43,9 @@ final class Failures {
                 .lines()
                 .reduce((first, second) -> second)
                 .orElse("kubectl failed without an error message");
-        String line = last.length() <= LONGEST ? last : last.substring(0, LONGEST) + "...";
+        String line = last.length() <= LONGEST
+                ? last
+                : last.substring(0, LONGEST / 2) + " ... " + last.substring(last.length() - LONGEST / 2);
         if (UNKNOWN_KIND.stream().anyMatch(line::contains)) {
             return new PluginFailure(ExitCode.FAILED, NO_CRD);
         }

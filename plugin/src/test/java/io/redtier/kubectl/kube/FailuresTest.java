@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 class FailuresTest {
 
     @Test
+    void keepsTheRemedyOfALongRejection() {
+        assertThat(Failures.of(
+                        "Error from server (Invalid): " + "field ".repeat(300) + "is invalid; set replicas to 2"))
+                .hasMessageEndingWith("set replicas to 2");
+    }
+
+    @Test
     void theLastLineCounts() {
         PluginFailure failure = Failures.of("""
             E1221 17:00:00.000000    4711 memcache.go:265] "Unhandled Error" err="couldn't get current server API group list"

@@ -83,10 +83,13 @@ public record RelayStatus(String config, List<ShardStatus> shards) {
      * @param approval the value for {@code redtier.io/approve} that resolves the problem, or null
      */
     public record Problem(Reason reason, String message, String approval) {
-        public static final int MAX_LENGTH = 160;
+        public static final int MAX_LENGTH = 512;
 
         public Problem {
-            message = message.length() > MAX_LENGTH ? message.substring(0, MAX_LENGTH - 3) + "..." : message;
+            message = message.length() > MAX_LENGTH
+                    ? message.substring(0, MAX_LENGTH / 2 - 3) + "..."
+                            + message.substring(message.length() - MAX_LENGTH / 2)
+                    : message;
         }
     }
 

@@ -3,6 +3,7 @@ package io.redtier.relay.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.relay.api.RelayConfig.Target;
+import io.redtier.relay.api.RelayStatus;
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.source.Lifetime;
 import io.redtier.relay.source.SourceState;
@@ -81,7 +82,7 @@ class CopyGuardTest {
 
         assertThat(risk(COPY, new SyncRequest("a", OFFSET + 1, null), source).orElse("admitted"))
                 .contains(expected == null ? "admitted" : expected)
-                .doesNotEndWith("...");
+                .doesNotContain("...");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -96,6 +97,16 @@ class CopyGuardTest {
         SourceState source = source("second", "b", "", 0, keys, mebibytes, restarted(true, aofMebibytes));
 
         assertThat(risk(COPY, EMPTY_NODE, source).isPresent()).isEqualTo(withheld);
+    }
+
+    @Test
+    void keepsTheRemedyOfALongProblem() {
+        for (int length : new int[] {200, 2000}) {
+            assertThat(new RelayStatus.Problem(null, "h".repeat(length) + " is denied; correct the address", null)
+                            .message())
+                    .endsWith("correct the address")
+                    .hasSizeLessThanOrEqualTo(RelayStatus.Problem.MAX_LENGTH);
+        }
     }
 
     @Test

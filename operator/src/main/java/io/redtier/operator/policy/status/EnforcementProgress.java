@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.operator.policy.model.PublishResult.Instances;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.ArrayList;
@@ -72,6 +73,6 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
     }
 
     private static String shortened(String error) {
-        return error.length() <= ERROR_LENGTH ? error : error.substring(0, ERROR_LENGTH) + "...";
+        return Brief.quote(error, ERROR_LENGTH);
     }
 }

@@ -14,6 +14,7 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RouteStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.RouteEntry;
@@ -141,8 +142,7 @@ public record GatewayReport(Policy policy, PublishResult result, ServiceHealth h
         Optional<String> error = calls.stream()
                 .flatMap(instance -> Stream.ofNullable(instance.lastError()))
                 .min(String::compareTo)
-                .map(text ->
-                        text.substring(0, Math.min(text.length(), ERROR_LENGTH)).replaceAll("\\p{Cntrl}", " "));
+                .map(text -> Brief.quote(text, ERROR_LENGTH).replaceAll("\\p{Cntrl}", " "));
         boolean wasConnected = before != null && GatewayConnected.TYPE.isTrueIn(before.getConditions());
         if (wasConnected
                 || calls.stream().anyMatch(instance -> instance.policies()

@@ -4,6 +4,7 @@ import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.IssuerKeysUnavailable;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
@@ -47,6 +48,6 @@ final class IdentityWarnings {
 
     /** Workloads can write any text into their reports. */
     private static String printable(String error) {
-        return error.substring(0, Math.min(error.length(), ERROR_LENGTH)).replaceAll("[^ -~]", "?");
+        return Brief.quote(error, ERROR_LENGTH).replaceAll("[^ -~]", "?");
     }
 }

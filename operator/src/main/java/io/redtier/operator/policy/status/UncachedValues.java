@@ -4,6 +4,7 @@ import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.conditions.PolicyConditions.ValuesNotCached;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.status.Brief;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,7 @@ public final class UncachedValues {
 
     private static String sentence(Map.Entry<String, String> cache) {
         String reason = cache.getValue().replaceAll("\\p{Cc}", " ");
-        return "Cache " + cache.getKey() + " does not store some results: "
-                + reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)) + ".";
+        return "Cache " + cache.getKey() + " does not store some results: " + Brief.quote(reason, MAX_REASON_LENGTH)
+                + ".";
     }
 }

@@ -88,7 +88,8 @@ class PolicyMessagesTest {
         assertThat(conditions(Names.LONGEST)).hasSizeGreaterThan(30).allSatisfy(condition -> assertThat(
                         condition.getMessage())
                 .as(condition.getType() + " " + condition.getReason())
-                .hasSizeBetween(10, Brief.MOST));
+                .hasSizeBetween(10, Brief.LONGEST)
+                .isEqualTo(Brief.of(condition.getMessage())));
     }
 
     private static List<Condition> conditions(Names names) {
