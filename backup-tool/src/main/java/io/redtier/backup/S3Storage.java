@@ -97,7 +97,7 @@ final class S3Storage implements BackupStorage {
     @Override
     public InputStream read(String path) throws IOException {
         try {
-            return client.getObject(request -> request.bucket(bucket).key(prefix + path));
+            return new S3Download(client, bucket, prefix + path);
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(path);
         } catch (SdkException e) {
