@@ -79,13 +79,13 @@ binding() { k get secret "$1-binding" --output json | jq -r --arg key "$2" '.dat
 
 # connect NAME: writes the program /tmp/NAME in the client pod, a redis-cli with what the binding Secret holds now.
 connect() {
-  local ca tls=
+  local ca options=
   ca=$(binding "$1" ca.crt)
-  [ -z "$ca" ] || tls="--tls --cacert /tmp/$1.crt"
+  [ -z "$ca" ] || options="--tls --cacert /tmp/$1.crt"
   k exec -i client -- sh -e <<SCRIPT
 echo '$ca' >/tmp/$1.crt
 echo '#!/bin/sh
-exec redis-cli -c --no-auth-warning $tls -u "$(binding "$1" uri)" "\$@"' >/tmp/$1
+exec redis-cli -c --no-auth-warning $options -u "$(binding "$1" uri)" "\$@"' >/tmp/$1
 chmod +x /tmp/$1
 SCRIPT
   until_true 30 answers "$1" || untrue "RedisCluster $1 does not answer through its Service: $(redis "$1" <<<PING 2>&1)"
@@ -144,7 +144,7 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 YAML
 }
 
-# back_up NAME BACKUP
+# back_up NAME BACKUP [TIMEOUT]
 back_up() {
   k apply -f - >/dev/null <<YAML
 apiVersion: redtier.io/v1alpha1
@@ -152,7 +152,7 @@ kind: RedisBackup
 metadata: {name: $2}
 spec: {clusterRef: {name: $1}}
 YAML
-  did "RedisBackup $2 is verified" k wait --for=condition=Verified "rbak/$2" --timeout 5m
+  did "RedisBackup $2 is verified" k wait --for=condition=Verified "rbak/$2" --timeout "${3:-5m}"
 }
 
 has_reason() { [ "$(condition "$1" "$2" reason)" = "$3" ]; }
