@@ -109,7 +109,7 @@ final class ShardStepExecutor {
             try (Jedis node = open(erase.node(), credentials)) {
                 ReplicationKey.renew(node, credentials.keyGeneration()); // nobody is to copy it while it is empty
                 if (erase.node().primaryId().isEmpty()) {
-                    // Freeing many gigabytes would block Redis until its liveness probe fails.
+                    // Freeing many gigabytes would block Redis for longer than the command timeout.
                     node.flushAll(
                             FlushMode.ASYNC); // a primary that holds keys refuses to be reset, a replica to be flushed
                 }

@@ -236,7 +236,7 @@ class SlotReversalIT {
         await().atMost(Duration.ofSeconds(60)).until(() -> {
             for (var step : shards.plan().steps()) {
                 if (step instanceof MoveSlots move && move.isBegun()) {
-                    refusalOf(new MoveSlots(move.from(), move.to(), move.slots(), move.others(), LARGEST_KEY, "test"));
+                    refusalOf(new MoveSlots(move.from(), move.to(), move.slots(), List.of(), LARGEST_KEY, "test"));
                 }
             }
             return !(from.clusterNodes() + to.clusterNodes()).contains("[" + slot + "-");
