@@ -3,8 +3,9 @@
 #  live:  the process gives a sign of life, whatever it is. Loading, saving, a script that does not end, too many clients or
 #         waiting for a failover is no reason to be killed, and neither is silence, before it has lasted: a large command, a
 #         slow disk or a machine without processor time end, and who is killed for them may lose all that it holds.
-#  ready: it serves its role now. A primary has loaded its data; a replica is in sync with its primary and not far behind
-#         it. In mode Cluster a primary owns slots, and the node sees most of the others. A sentinel knows who the primary is.
+#  ready: it serves its role now. A primary has loaded its data; a replica is in sync with its primary, not far behind
+#         it, and has written its first append-only file, so that a drain does not make it the primary before.
+#         In mode Cluster a primary owns slots, and the node sees most of the others. A sentinel knows who the primary is.
 #         One that has as many clients as it may have stays what it was: it serves these. An edited password reaches Redis and
 #         the mounted file at different times: the probe then asks as the default user, and if that fails too, nothing changes.
 #
@@ -156,10 +157,13 @@ if [ "$2" = sentinel ]; then
   unready "$answer" "names no primary: $(echo "$answer" | head -n 1)"
 fi
 
+. "${0%/*}/volume.sh"
+
 ask_state() {
   reply probe "$POD_IP" "$port" <<QUESTIONS 2>&1
 PING
 INFO replication
+INFO persistence
 CLUSTER INFO
 CLUSTER NODES
 QUESTIONS
@@ -173,6 +177,7 @@ case $state in
     state=$(ask_state)
     ;;
 esac
+{ update_marker "$state" && clean_volume "$state"; } >/dev/null 2>&1 || true
 case $state in
   *PONG*)
     [ ! -e "$run/loading" ] || rm -f "$run/loading" || true # see damaged-files.sh
@@ -219,6 +224,9 @@ case $state in
     unready "$state" "not connected to its primary: $(echo "$state" | tr -d '\r' \
       | grep -E '^master_(host|link_status|sync_in_progress):' | xargs)"
     ;;
+esac
+case $incomplete:$state in
+  incomplete-*aof_enabled:1*) is_following || unready "$state" "its append-only file does not hold its data until a rewrite has finished" ;;
 esac
 
 # A primary that gives no answer says nothing about this replica, which can be read all the same.

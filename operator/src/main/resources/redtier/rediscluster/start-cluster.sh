@@ -9,6 +9,7 @@
 #    for as long as that may take;
 #  - else, with data on disk: start as before. Without: begin anew as a node that owns nothing. The operator gives it a
 #    place, and makes a replica the primary that the others could not elect.
+# A node whose files are incomplete has stricter rules: see incomplete-primary.sh.
 # A scale-in does not end this: as long as there are more pods than shards, somebody may be a replica.
 #
 # The address of a primary that is gone may be given to a node of another shard, which its replicas would copy. So nodes let
@@ -23,6 +24,7 @@ umask 077
 . "$(dirname "$0")/server-change.sh"
 . "$(dirname "$0")/snapshot.sh"
 . "$(dirname "$0")/placeholders.sh" # sets $nodes
+. "$(dirname "$0")/incomplete-primary.sh"
 
 # The id of this node if it owned slots when it was last up.
 owner_id() {
@@ -191,10 +193,11 @@ protect_earlier_data
 require_modules
 open_volume
 require_known_commands
+id=$(owner_id || true)
+if [ -n "$id" ] && [ -n "$incomplete" ] && [ "$(echo "$PEERS" | wc -w)" -gt "$SHARDS" ]; then await_newer_copy; fi
 find_damage
 forget_addresses
 rm -f "$run/waiting" # of an earlier start; probes would take this node for alive for ever
-id=$(owner_id || true)
 if [ -n "$id" ] && [ $(echo "$PEERS" | wc -w) -gt "$SHARDS" ]; then
   wait_for_failover
   if [ "$PERSISTENT" != yes ] && [ "$restored" = no ] && ! is_replaced; then
@@ -222,4 +225,5 @@ if [ -n "$persistence" ]; then leave_aof & fi
 if has_replaced_files; then delete_replaced_files & fi
 if [ "$restored" = yes ]; then leave_backup & fi
 : > "$run/certificate" # see probe.sh
+announce_incomplete_files
 exec redis-server "$conf"

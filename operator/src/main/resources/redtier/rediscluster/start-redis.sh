@@ -109,4 +109,5 @@ if has_replaced_files; then delete_replaced_files & fi
 if [ "$restored" = yes ]; then leave_backup & fi
 start_fence || true
 : > "$run/certificate" # see probe.sh
+announce_incomplete_files
 exec redis-server "$conf"

@@ -6,13 +6,15 @@
 #    files of earlier versions (appendonly.aof beside appendonlydir). One rename: no copy, and no moment without the data;
 #  - an append-only file, and snapshots are wanted: Redis starts with that file, and gives it up when a snapshot is written;
 #  - both, since other scripts left them: the one that was written later. On a volume on which this very RedisCluster has
-#    served ($served) it is the one that it writes.
+#    served ($served) it is the one that it writes, unless a full sync has superseded it (incomplete-files.sh).
 # A volume of another mode is not opened: nodes of mode Cluster hold a part of the keys, the others all.
 data=${REDTIER_DATA:-/data}
 snapshot="$data/dump.rdb"
 aof="$data/appendonlydir"
 old_aof="$data/appendonly.aof"
 aof_in_use="$aof/in-use" # there since this script has opened the append-only file: snapshots beside it are copies
+. "$config/incomplete-files.sh"
+. "$config/volume-cleanup.sh"
 
 # The last line that a container prints before it fails is what Kubernetes tells of it.
 refuse() {
@@ -42,7 +44,7 @@ wants_aof() {
 
 # Whether the append-only file holds the newest data of this volume.
 aof_leads() {
-  has_aof || return 1
+  has_aof && ! is_aof_superseded || return 1
   if [ -e "$aof_in_use" ]; then return 0; fi
   if [ "$served" = yes ]; then
     wants_aof
@@ -98,10 +100,12 @@ refuse_mode() {
 
 # Sets $persistence, lines of redis.conf that go after those of the RedisCluster.
 open_volume() {
-  persistence="" unreadable=""
+  persistence="" unreadable="" incomplete=""
   rm -rf "$aof.done" # what leave_aof had no time to remove
   refuse_the_unreadable
   [ -z "$unreadable" ] || return 0
+  remove_partial_files
+  set_aside_superseded_files
   if wants_aof; then
     if [ -s "$snapshot" ] && ! aof_leads; then
       if has_aof; then

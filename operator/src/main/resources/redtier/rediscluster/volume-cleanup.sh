@@ -1,0 +1,64 @@
+# Deletes the files that Redis leaves behind, so that a volume of three times maxmemory is enough; sourced by volume.sh, POSIX sh.
+# The readiness probe calls these functions, so they start a program only if there is a file to delete.
+# shellcheck disable=SC3013 # dash and BusyBox support -nt
+
+# Deletes the partial snapshots and rewrites, before Redis starts. Redis itself deletes those of its child processes.
+remove_partial_files() {
+  rm -f "$data"/temp-[0-9]*.rdb "$data"/temp-rewriteaof-*.aof
+}
+
+# Does the same for a Redis that was started by the scripts of version 1.1.0 or earlier. Redis must not be writing such a file.
+remove_abandoned_files() {
+  for file in "$data"/temp-[0-9]*.rdb "$data"/temp-rewriteaof-*.aof "$pending_writes"; do
+    [ -e "$file" ] || continue
+    field uptime_in_seconds "$(cli "$POD_IP" 6379 INFO server)"
+    if [ -n "$value" ] && [ $(($(date +%s) - $(stat -c %Y "$file"))) -ge "$value" ]; then rm -f "$file"; fi
+  done
+}
+
+# Deletes the snapshot of a full sync once the append-only file has a newer base. Other snapshots have no replication ID, or stay
+# at least until the next rewrite.
+remove_sync_snapshot() {
+  [ -s "$snapshot" ] && [ ! "$run/snapshot-kept" -nt "$snapshot" ] || return 0
+  list_aof b
+  [ -n "$parts" ] && [ "$aof/${parts##* }" -nt "$snapshot" ] && wants_aof || return 0
+  if head -c 256 "$snapshot" | tr -c '[:print:]' '\n' | grep -q '^repl-id'; then rm -f "$snapshot"; else touch "$run/snapshot-kept"; fi
+}
+
+# The first rewrite needs room in addition to the sync's snapshot and to the old append-only file, which can be twice as large.
+# Redis has loaded the snapshot, and would delete the old file after the rewrite. If the room is lacking, that file goes first.
+make_room_for_rewrite() {
+  list_aof bi
+  [ -n "$parts" ] && [ -e "$data/incomplete-after-sync" ] && has_newer_snapshot || return 0
+  room=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
+  for size in $(stat -c %s "$data"/temp-rewriteaof-*.aof 2>/dev/null); do room=$((room + size / 1024)); done
+  [ $((room * 1024)) -lt $(($(stat -c %s "$snapshot") * 3 / 2)) ] || return 0
+  list_aof bi
+  # The rewrite may finish at any moment, and its files are newer than the snapshot.
+  for part in $parts; do
+    if [ "$snapshot" -nt "$aof/$part" ]; then rm -f "$aof/$part"; fi
+  done
+}
+
+# release_superseded_files STATE: a primary keeps them for an administrator. A replica needs their room to copy its primary.
+release_superseded_files() {
+  for file in "$data"/superseded-[0-9]*; do
+    [ -e "$file" ] || continue
+    case $1 in
+      *master_link_status:up* | *master_sync_in_progress:1*) rm -rf "$file" ;;
+      *) if has_current_data "$1"; then mv "$file" "$data/earlier-${file##*/superseded-}"; fi ;;
+    esac
+  done
+}
+
+# clean_volume STATE: expects that update_marker has seen the same STATE.
+clean_volume() {
+  release_superseded_files "$1"
+  has_current_data "$1" || return 0
+  if [ -n "$incomplete" ]; then
+    make_room_for_rewrite
+    return 0
+  fi
+  case $1 in *aof_enabled:1*) remove_sync_snapshot ;; esac
+  case $1 in *rdb_bgsave_in_progress:0*aof_rewrite_in_progress:0*) remove_abandoned_files ;; esac
+}
