@@ -119,6 +119,14 @@ public interface RedisClusterConditions {
         Reason AOF_REWRITE_PENDING = TYPE.problem(
                 "AofRewritePending",
                 "A write error on the volume of a Redis node has cleared, but its append-only file may not load until it has been rewritten.");
+        Reason AOF_REWRITE_FAILING = TYPE.warning(
+                "AofRewriteFailing",
+                "The last rewrite of an append-only file has failed, usually for lack of space or memory. The file grows until the volume is full.");
+        Reason APPEND_ONLY_DISABLED = TYPE.warning(
+                "AppendOnlyDisabled",
+                "A Redis node no longer writes its append-only file after `CONFIG SET appendonly no`. The operator turns the file on again if the rewrite has room.");
+        Reason SYNC_LOOP = TYPE.warning(
+                "SyncLoop", "A replica has started three full syncs without staying in sync with its primary.");
         Reason MEMORY_FULL = TYPE.warning(
                 "MemoryFull", "A Redis node rejects writes because it reached `maxmemory` and cannot evict keys.");
         Reason TOO_FEW_REPLICAS = TYPE.warning(

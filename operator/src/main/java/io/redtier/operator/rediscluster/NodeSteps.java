@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
@@ -16,6 +17,7 @@ import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.RewriteRoom;
 import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.ImageSource;
 import io.redtier.operator.rediscluster.resources.PodTemplates;
@@ -136,7 +138,12 @@ final class NodeSteps {
 
     void rewriteDamagedFiles(Reconciliation pass) {
         if (!pass.isPaused()) {
-            observer.aofRewrites().startDue(pass.state.nodes(), pass.observed.credentials());
+            observer.aofRewrites().startDue(pass.state.nodes(), pass.observed.credentials(), node -> pass.context
+                    .getSecondaryResourcesAsStream(Pod.class)
+                    .filter(pod -> node.uid().equals(pod.getMetadata().getUid()))
+                    .findFirst()
+                    .map(pod -> RewriteRoom.of(pass.cluster, pod))
+                    .orElse(RewriteRoom.NONE));
         }
     }
 

@@ -25,9 +25,13 @@ public final class DataVolumes {
 
     /** Returns why a restart of Redis would not restore the node's data from its volume; empty if it would. */
     public static Optional<String> whyNotLoadable(NodeView node) {
-        return node.data().unsaved()
-                ? Optional.of("its last attempt to write to its volume has failed")
-                : Optional.empty();
+        return switch (node.data().storage().files()) {
+            case TURNED_OFF -> Optional.of("its append-only file is turned off");
+            case NOT_WRITTEN -> Optional.of("its append-only file has not been written yet");
+            default ->
+                Optional.of("its last attempt to write to its volume has failed")
+                        .filter(any -> node.data().unsaved());
+        };
     }
 
     /** Returns the claims of the RedisCluster that are being deleted, ordered by name. */

@@ -48,6 +48,7 @@ public record NodeAnswers(
                 data.previousReplicationId(),
                 data.keys(),
                 data.unsaved(),
+                data.storage().files(),
                 data.primaryHost(),
                 data.linkUp(),
                 data.link().copying(),

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.plan;
 
+import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -87,7 +88,6 @@ public record NodeView(
      *
      * @param keys number of keys over all databases
      * @param version of the server
-     * @param unsaved whether it could not write its data to its disk when it last tried
      */
     public record Data(
             Role role,
@@ -95,9 +95,31 @@ public record NodeView(
             long keys,
             Link link,
             String version,
-            boolean unsaved,
+            NodeStorage storage,
             boolean valkey,
             WriteProgress progress) {
+
+        /** Creates the data of a Redis node without an append-only file. */
+        public Data(
+                Role role,
+                Position position,
+                long keys,
+                Link link,
+                String version,
+                boolean writeFailed,
+                boolean valkey,
+                WriteProgress progress) {
+            this(role, position, keys, link, version, NodeStorage.of(writeFailed), valkey, progress);
+        }
+
+        /** Returns whether a restart would not restore the data from the volume. */
+        public boolean unsaved() {
+            return storage.isUnsaved();
+        }
+
+        public Data with(NodeStorage other) {
+            return new Data(role, position, keys, link, version, other, valkey, progress);
+        }
 
         public String replicationId() {
             return position.replicationId();
@@ -200,6 +222,31 @@ public record NodeView(
     /** Whether it is in sync with {@code other} and would have the rest in a moment, were nothing more written. */
     public boolean isCloseBehind(NodeView other) {
         return isInSyncWith(other) && other.data.offset() - data.offset() < CLOSE_BYTES;
+    }
+
+    public NodeView with(NodeStorage storage) {
+        return new NodeView(pod, uid, ip, state, terminating, roleLabel, data.with(storage), issue);
+    }
+
+    /** Returns whether a planned change may rely on the files of this Redis node. */
+    public boolean hasCurrentFiles() {
+        return data.storage().files() == FileState.CURRENT;
+    }
+
+    /** Returns whether the files will hold the data only when the running rewrite has finished. */
+    public boolean isWritingFiles() {
+        return data.storage().files() == FileState.BEING_WRITTEN;
+    }
+
+    /** Returns whether Redis has restarted with files that lack its last writes, and has not copied a primary since. */
+    public boolean hasLoadedIncompleteFiles() {
+        FileState files = data.storage().files();
+        return files == FileState.LOADED_FROM_SYNC || files == FileState.LOADED_OUTDATED;
+    }
+
+    /** Describes the data for an administrator who must choose between copies. */
+    public String describeData() {
+        return pod + " (" + data.keys() + " keys" + (hasLoadedIncompleteFiles() ? ", from incomplete files)" : ")");
     }
 
     /** Whether it answers and has never held data. */

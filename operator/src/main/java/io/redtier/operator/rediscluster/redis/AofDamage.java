@@ -43,8 +43,7 @@ record AofDamage(String process, Stage stage, long rejections, long rewrites) {
         }
         // CONFIG RESETSTAT resets both counts.
         long before = newError ? started : Math.min(rewrites, started);
-        if (info.text("aof_rewrite_in_progress").equals("1")
-                || info.text("aof_rewrite_scheduled").equals("1")) {
+        if (info.isRewriting()) {
             return new AofDamage(run, Stage.REWRITING, rejected, before);
         }
         boolean rewritten =

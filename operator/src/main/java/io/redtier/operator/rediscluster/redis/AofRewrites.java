@@ -1,13 +1,13 @@
 package io.redtier.operator.rediscluster.redis;
 
-import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.plan.NodeStorage;
+import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
-import io.redtier.operator.rediscluster.redis.AofDamage.Stage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,15 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Rewrites append-only files after a write error has cleared, and marks the data of their Redis nodes as unsaved until
- * then. See {@link AofDamage}. Thread-safe.
+ * Adds the {@link AofState} to the views of Redis nodes. Rewrites append-only files that are damaged, whose last rewrite has
+ * failed, or that were turned off. Thread-safe.
  */
 public final class AofRewrites {
+
+    public static final String APPEND_ONLY = "appendonly";
 
     private static final Logger LOG = Logger.getLogger(AofRewrites.class);
 
@@ -33,26 +36,24 @@ public final class AofRewrites {
 
     private static final int MOST_RETRY_STEPS = 6;
 
-    private static final NodeIssue ISSUE = new NodeIssue(
-            Degraded.AOF_REWRITE_PENDING,
-            "may not be able to restart from its volume until its append-only file is rewritten after a write error."
-                    + " Do not delete the pod. If this persists, free space on its volume or raise"
-                    + " spec.persistence.size");
+    /** A file that is intact can wait longer, while the operator's retries can make Redis reject writes. */
+    private static final Duration FAILED_RETRY_STEP = Duration.ofMinutes(1);
 
-    private record Tracked(AofDamage damage, int attempts, Instant nextAttempt) {
+    private record Tracked(AofState file, int attempts, Instant nextAttempt) {
 
-        static final Tracked NEW = new Tracked(AofDamage.UNKNOWN, 0, Instant.MIN);
+        static final Tracked NEW = new Tracked(AofState.UNKNOWN, 0, Instant.MIN);
 
-        Tracked after(Info info) {
-            AofDamage now = damage.after(info);
-            return now.stage() == Stage.INTACT
-                    ? new Tracked(now, 0, Instant.MIN)
-                    : new Tracked(now, attempts, nextAttempt);
+        Tracked after(Info info, boolean turnedOff) {
+            AofState now = file.after(info, turnedOff);
+            return now.issue().equals(file.issue())
+                    ? new Tracked(now, attempts, nextAttempt)
+                    : new Tracked(now, 0, Instant.MIN);
         }
 
         Tracked attemptedAt(Instant now) {
             int steps = Math.min(attempts + 1, MOST_RETRY_STEPS);
-            return new Tracked(damage, steps, now.plus(RETRY_STEP.multipliedBy(steps)));
+            Duration step = file.failed() && !file.isDamaged() ? FAILED_RETRY_STEP : RETRY_STEP;
+            return new Tracked(file, steps, now.plus(step.multipliedBy(steps)));
         }
     }
 
@@ -67,19 +68,26 @@ public final class AofRewrites {
     }
 
     /** Records what a Redis node has reported, and returns its view with the state of its append-only file. */
-    NodeView observe(String clusterUid, NodeView node, Info info) {
-        Stage stage = pods(clusterUid)
-                .compute(node.uid(), (uid, before) -> (before == null ? Tracked.NEW : before).after(info))
-                .damage()
-                .stage();
-        return stage == Stage.INTACT ? node : unsaved(node, node.issue().or(() -> Optional.of(ISSUE)));
+    NodeView observe(String clusterUid, NodeView node, Info info, ObservedNodeConfig readings) {
+        // The directive is read only if the spec asks for an append-only file.
+        boolean turnedOff = "no".equals(readings.of(node.pod()).orElse(Map.of()).get(APPEND_ONLY));
+        AofState file = pods(clusterUid)
+                .compute(node.uid(), (uid, before) -> (before == null ? Tracked.NEW : before).after(info, turnedOff))
+                .file();
+        FileState state = node.hasLoadedIncompleteFiles()
+                ? node.data().storage().files()
+                : file.first().state();
+        return view(node, file, state, node.issue().or(file::issue));
     }
 
     /** Returns the view of a Redis node that does not answer. If its process still runs, the last known state applies. */
     NodeView recall(String clusterUid, NodeView node) {
-        Stage stage =
-                pods(clusterUid).getOrDefault(node.uid(), Tracked.NEW).damage().stage();
-        return stage == Stage.INTACT || node.state() != NodeView.State.UNREACHABLE ? node : unsaved(node, node.issue());
+        AofState file = pods(clusterUid).getOrDefault(node.uid(), Tracked.NEW).file();
+        // A Redis that is blocked does not complete its rewrite.
+        FileState state = file.first().state() == FileState.BEING_WRITTEN
+                ? FileState.NOT_WRITTEN
+                : file.first().state();
+        return node.state() == NodeView.State.UNREACHABLE ? view(node, file, state, node.issue()) : node;
     }
 
     /** Forgets all other pods of a RedisCluster. */
@@ -88,20 +96,21 @@ public final class AofRewrites {
     }
 
     /** Starts the rewrites that are due on these Redis nodes, which have just been observed. */
-    public void startDue(List<NodeView> nodes, ClusterCredentials credentials) {
+    public void startDue(List<NodeView> nodes, ClusterCredentials credentials, Function<NodeView, RewriteRoom> room) {
         Map<String, Tracked> pods = pods(credentials.clusterUid());
         for (NodeView node : nodes) {
             Tracked tracked = pods.getOrDefault(node.uid(), Tracked.NEW);
             if (node.isUp()
-                    && tracked.damage().stage() == Stage.REWRITE_DUE
+                    && tracked.file().issue().isPresent()
+                    && tracked.file().needsRewrite(room.apply(node))
                     && !clock.instant().isBefore(tracked.nextAttempt())) {
                 pods.put(node.uid(), tracked.attemptedAt(clock.instant()));
-                start(node, credentials);
+                start(node, tracked.file(), credentials);
             }
         }
     }
 
-    private void start(NodeView node, ClusterCredentials credentials) {
+    private void start(NodeView node, AofState file, ClusterCredentials credentials) {
         try {
             connections
                     .standing()
@@ -109,34 +118,37 @@ public final class AofRewrites {
                             node.uid(),
                             credentials,
                             () -> connections.redis(node.ip(), credentials),
-                            jedis -> rewrite(jedis, node));
-            LOG.infof("Rewriting the append-only file of %s after a write error", node.pod());
+                            jedis -> rewrite(jedis, node, file));
+            LOG.infof(
+                    "Rewriting the append-only file of %s (%s)",
+                    node.pod(), file.issue().orElseThrow().reason().name());
         } catch (JedisException e) {
             LOG.warnf(
                     "Rewriting the append-only file of %s failed and will be retried: %s", node.pod(), e.getMessage());
         }
     }
 
-    private static String rewrite(Jedis jedis, NodeView node) {
+    private static String rewrite(Jedis jedis, NodeView node, AofState file) {
         NodeIdentity.require(jedis, node.pod(), node.uid());
-        return jedis.bgrewriteaof();
+        return file.isTurnedOff() ? jedis.configSet(APPEND_ONLY, "yes") : jedis.bgrewriteaof();
     }
 
     private Map<String, Tracked> pods(String clusterUid) {
         return byPodUid.computeIfAbsent(clusterUid, uid -> new ConcurrentHashMap<>());
     }
 
-    private static NodeView unsaved(NodeView node, Optional<NodeIssue> issue) {
+    private static NodeView view(NodeView node, AofState file, FileState state, Optional<NodeIssue> issue) {
         Data was = node.data();
+        NodeStorage storage = was.storage().with(state);
         Data data = new Data(
                 was.role(),
                 was.position(),
                 was.keys(),
                 was.link(),
                 was.version(),
-                true,
+                file.isDamaged() ? storage.withWriteFailure() : storage,
                 was.valkey(),
-                WriteProgress.UNKNOWN);
+                file.isDamaged() ? WriteProgress.UNKNOWN : was.progress());
         return new NodeView(
                 node.pod(), node.uid(), node.ip(), node.state(), node.terminating(), node.roleLabel(), data, issue);
     }

@@ -1,21 +1,26 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
+import io.redtier.operator.rediscluster.plan.NodeStorage;
+import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Link;
 import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
+import io.redtier.operator.rediscluster.plan.Transfer;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.Resp;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Derives the values that the planners use from the INFO reply of a pod. Immutable. */
 public record Info(InfoReply reply) {
 
     /** The sections that are read here. */
     static final String[] SECTIONS = {
-        "server", "clients", "replication", "persistence", "memory", "keyspace", "errorstats"
+        "server", "clients", "replication", "persistence", "memory", "stats", "keyspace", "errorstats"
     };
 
     /** The same of a sentinel, which has one of its own. */
@@ -109,8 +114,7 @@ public record Info(InfoReply reply) {
                         1000 * Math.max(0, number("master_last_io_seconds_ago")),
                         text("slave_priority").equals("0")),
                 reply.version(),
-                text(reply.isSet("aof_enabled") ? "aof_last_write_status" : "rdb_last_bgsave_status")
-                        .equals("err"),
+                storage(),
                 reply.isValkey(),
                 new WriteProgress(
                         number("second_repl_offset") - 1,
@@ -118,6 +122,42 @@ public record Info(InfoReply reply) {
                         text("run_id"),
                         number("rdb_last_save_time"),
                         number("repl_backlog_first_byte_offset")));
+    }
+
+    private NodeStorage storage() {
+        boolean appendOnly = reply.isSet("aof_enabled");
+        boolean writeFailed = text(appendOnly ? "aof_last_write_status" : "rdb_last_bgsave_status")
+                .equals("err");
+        return new NodeStorage(appendOnly, writeFailed, loadedFiles(), Transfer.NONE);
+    }
+
+    /** Reads the marker of {@code incomplete-files.sh}, which applies until Redis has copied a primary or has become one. */
+    private FileState loadedFiles() {
+        if (reply.isPrimary()
+                || reply.isSet("repl_backlog_active")
+                || !withoutZeros(text("master_replid2")).isEmpty()) {
+            return FileState.CURRENT;
+        }
+        if (text("config_file").contains("/incomplete-after-sync/")) {
+            return FileState.LOADED_FROM_SYNC;
+        }
+        return text("config_file").contains("/incomplete-outdated/") ? FileState.LOADED_OUTDATED : FileState.CURRENT;
+    }
+
+    boolean isRewriting() {
+        return reply.isSet("aof_rewrite_in_progress") || reply.isSet("aof_rewrite_scheduled");
+    }
+
+    boolean hasFailedRewrite() {
+        return text("aof_last_bgrewrite_status").equals("err");
+    }
+
+    /** Returns the addresses of the replicas that have asked for a full sync and have not received it yet. */
+    Set<String> waitingReplicas() {
+        return reply.replicas().stream()
+                .filter(replica -> !replica.online())
+                .map(replica -> replica.address().host())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     NodeMemory memory() {

@@ -42,11 +42,13 @@ public class TopologyObserver {
     private final NodeLiveness signs;
     private final FullNodes fullNodes;
     private final AofRewrites aofRewrites;
+    private final Transfers transfers;
 
     public TopologyObserver(ClusterMemory memory, Connections connections, Clock clock) {
         this.connections = connections;
         this.fullNodes = new FullNodes(memory);
         this.aofRewrites = new AofRewrites(memory, connections, clock);
+        this.transfers = new Transfers(memory, clock);
         this.standing = connections.standing();
         this.signs = new NodeLiveness(memory, clock);
     }
@@ -80,8 +82,7 @@ public class TopologyObserver {
         standing.keepOnly(
                 credentials.clusterUid(),
                 Stream.concat(nodes.stream(), sentinels.stream()).toList());
-        fullNodes.keepOnly(credentials.clusterUid(), uids(nodes));
-        aofRewrites.keepOnly(credentials.clusterUid(), uids(nodes));
+        keepOnly(credentials.clusterUid(), nodes);
         if (nodes.size() == 1 && sentinels.isEmpty()) {
             // Another thread would only add two context switches.
             return new ClusterView(
@@ -107,14 +108,16 @@ public class TopologyObserver {
      */
     public ShardsView observeShards(ClusterCredentials credentials, List<PodRef> nodes, ObservedNodeConfig readings) {
         standing.keepOnly(credentials.clusterUid(), nodes);
-        fullNodes.keepOnly(credentials.clusterUid(), uids(nodes));
-        aofRewrites.keepOnly(credentials.clusterUid(), uids(nodes));
+        keepOnly(credentials.clusterUid(), nodes);
         return new ShardsView(signs.check(
                 credentials.clusterUid(), parallelCalls.ask(nodes, pod -> shardNode(pod, credentials, readings))));
     }
 
-    private static Set<String> uids(List<PodRef> pods) {
-        return pods.stream().map(PodRef::uid).collect(Collectors.toSet());
+    private void keepOnly(String clusterUid, List<PodRef> pods) {
+        Set<String> uids = pods.stream().map(PodRef::uid).collect(Collectors.toSet());
+        fullNodes.keepOnly(clusterUid, uids);
+        aofRewrites.keepOnly(clusterUid, uids);
+        transfers.keepOnly(clusterUid, uids);
     }
 
     private ShardNode shardNode(PodRef pod, ClusterCredentials credentials, ObservedNodeConfig readings) {
@@ -131,7 +134,7 @@ public class TopologyObserver {
                 return silent(pod, State.FOREIGN);
             }
             return says.info().isLoading()
-                    ? silent(pod, State.LOADING)
+                    ? ShardNode.silent(loading(pod, credentials, says.info()), pod.placement())
                     : new ShardNode(
                             up(pod, credentials, says.info(), says.issue(), readings),
                             pod.placement(),
@@ -183,7 +186,7 @@ public class TopologyObserver {
                 return view(pod, State.FOREIGN, Data.NONE);
             }
             return says.info().isLoading()
-                    ? view(pod, State.LOADING, Data.NONE)
+                    ? loading(pod, credentials, says.info())
                     : up(pod, credentials, says.info(), says.issue(), readings);
         } catch (JedisAccessControlException e) {
             return view(pod, State.FOREIGN, Data.NONE);
@@ -205,7 +208,13 @@ public class TopologyObserver {
             Optional<NodeIssue> issue,
             ObservedNodeConfig readings) {
         readings.recordMemory(pod.name(), info.memory());
-        return aofRewrites.observe(credentials.clusterUid(), view(pod, State.UP, info.data(), issue), info);
+        NodeView node =
+                aofRewrites.observe(credentials.clusterUid(), view(pod, State.UP, info.data(), issue), info, readings);
+        return transfers.observe(credentials.clusterUid(), node, info);
+    }
+
+    private NodeView loading(PodRef pod, ClusterCredentials credentials, Info info) {
+        return transfers.observe(credentials.clusterUid(), view(pod, State.LOADING, Data.NONE), info);
     }
 
     private static NodeView view(PodRef pod, State state, Data data) {

@@ -73,7 +73,7 @@ class DamagedAofIT {
 
         await("the file is rewritten").atMost(PATIENCE).until(() -> {
             NodeView node = observe();
-            observer.aofRewrites().startDue(List.of(node), credentials);
+            observer.aofRewrites().startDue(List.of(node), credentials, any -> RewriteRoom.NONE);
             return !node.data().unsaved() && node.issue().isEmpty();
         });
         pods.kill(POD);
