@@ -124,6 +124,14 @@ final class PrimaryChoice {
             return settle(
                     equals, "these nodes have diverged replication histories, and it is unknown which is the latest: ");
         }
+        Optional<List<NodeView>> unordered = new UnorderedCopies(
+                        view, newest.stream().filter(node -> !node.isBlank()).toList(), lastLeaders(newest))
+                .candidates();
+        if (unordered.isPresent()) {
+            return settle(
+                    unordered.get(),
+                    "the last primary has lost writes or is unknown, and any of these copies may be the latest: ");
+        }
         List<NodeView> leaders = Optional.of(lastLeaders(newest))
                 .filter(found -> !found.isEmpty())
                 .orElseGet(() -> lastLeadersReplica(newest));
@@ -226,8 +234,8 @@ final class PrimaryChoice {
                     "lead",
                     node,
                     concerned,
-                    "make " + node.pod() + " (" + node.data().keys()
-                            + " keys) the primary; any data that exists only on " + others + " will be lost");
+                    "make " + node.describeData() + " the primary; any data that exists only on " + others
+                            + " will be lost");
             if (approval.isTaken(spec.approved())) {
                 return new Elected(node, approval.reason());
             }
@@ -242,9 +250,7 @@ final class PrimaryChoice {
                     "no primary is chosen until these pods report what data they hold: " + list,
                     approvals));
         }
-        String list = candidates.stream()
-                .map(node -> node.pod() + " (" + node.data().keys() + " keys)")
-                .collect(Collectors.joining(", "));
+        String list = candidates.stream().map(NodeView::describeData).collect(Collectors.joining(", "));
         return new Undecided(new Problem(Degraded.AMBIGUOUS_PRIMARY, doubt + list, approvals));
     }
 
@@ -280,6 +286,9 @@ final class PrimaryChoice {
         boolean allBlank = view.up().stream().allMatch(NodeView::isBlank);
         if (!view.wasFormed() && allBlank) {
             return "the cluster is new and no node holds data";
+        }
+        if (best.hasLoadedIncompleteFiles()) {
+            return "the node holds the only copy, although its files lack its last writes";
         }
         return "the sentinels know no running primary, and no other node holds more data ("
                 + best.data().keys() + " keys, offset " + best.data().offset() + ")";

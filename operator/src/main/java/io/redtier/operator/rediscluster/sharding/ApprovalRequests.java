@@ -51,7 +51,7 @@ final class ApprovalRequests {
                 "takeover " + slots,
                 replica.node(),
                 concerned(replica, unseen),
-                "let " + replica.pod() + " (" + replica.node().data().keys() + " keys) take over slots " + slots
+                "let " + replica.node().describeData() + " take over slots " + slots
                         + "; any data in these slots that exists only on " + names(unseen) + " will be lost");
     }
 

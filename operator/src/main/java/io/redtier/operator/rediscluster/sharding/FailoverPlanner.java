@@ -237,11 +237,12 @@ final class FailoverPlanner {
                 .filter(node ->
                         replicas.stream().noneMatch(other -> other.node().isAheadOf(node.node())))
                 .toList();
-        Comparator<ShardNode> byKeys =
-                Comparator.comparingLong(node -> node.node().data().keys());
+        Comparator<ShardNode> byData = Comparator.comparing(
+                        (ShardNode node) -> !node.node().hasLoadedIncompleteFiles())
+                .thenComparingLong(node -> node.node().data().keys());
         return (candidates.isEmpty() ? replicas : candidates)
                 .stream()
-                        .max(byKeys.thenComparing(node -> -node.node().ordinal()))
+                        .max(byData.thenComparing(node -> -node.node().ordinal()))
                         .orElseThrow();
     }
 
