@@ -119,7 +119,10 @@ public record ClusterObservation(
         Predicate<Step> waits = step -> window.holds(step)
                 && !(rollingUpdate.restartsSentinel(step) && window.allows(Disruption.SENTINEL_RESTART));
         return with(
-                Stream.concat(plan.steps().stream(), next.steps().stream().filter(waits.negate()))
+                Stream.concat(
+                                plan.steps().stream(),
+                                next.steps().stream()
+                                        .filter(waits.or(transfers()::hold).negate()))
                         .toList(),
                 Stream.of(next.held().stream(), later.stream(), deferred(next.steps(), waits))
                         .flatMap(all -> all)
@@ -262,11 +265,16 @@ public record ClusterObservation(
                 .toList();
     }
 
-    /** Names of the pods that read their data set from disk or from their primary, which may take any time. */
+    public NodeTransfers transfers() {
+        return new NodeTransfers(nodes);
+    }
+
+    /** Returns the names of the pods that load, copy or first write their data set, which may take any time. */
     public Set<String> loading() {
         return nodes.stream()
                 .filter(node -> node.state() == State.LOADING
                         || node.data().link().copying()
+                        || transfers().isBusy(node)
                         || isReadOnlyCopy() && node.isUp() && !node.data().linkUp())
                 .map(NodeView::pod)
                 .collect(Collectors.toSet());

@@ -89,13 +89,13 @@ final class PrimaryObservation {
                 .toList();
     }
 
-    /** The sentinels choose the replica, so all candidates have to be close behind. */
+    /** The sentinels choose the replica, so all candidates have to be close behind, and have their data on disk. */
     private static ReplicationGroup replicationGroup(NodeView primary, ScaleIn scaleIn) {
         ClusterView view = scaleIn.view();
         List<NodeView> replicas = scaleIn.failoverCandidates();
         Set<String> addresses = replicas.stream().map(NodeView::ip).collect(Collectors.toSet());
         boolean calm = view.watches().allMatch(Watch::isCalm)
-                && replicas.stream().allMatch(replica -> replica.isCloseBehind(primary));
+                && replicas.stream().allMatch(replica -> replica.isCloseBehind(primary) && replica.hasCurrentFiles());
         Optional<SentinelView> sentinel = view.livingSentinels()
                 .filter(one -> calm && one.watches(primary.ip()))
                 .filter(one -> one.watch()

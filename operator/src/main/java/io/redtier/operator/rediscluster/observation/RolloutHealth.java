@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Whether a rolling update explains what a RedisCluster lacks, and whether the update still makes progress. All times
- * come from the pods and the status, so a new leader reaches the same result. Immutable; built by a pure function.
+ * come from the pods and the status. A load, sync or first rewrite that advances has no deadline.
+ * Immutable; built by a pure function.
  *
  * @param planned whether only the current step of the update is the reason for anything that is missing
  * @param finishing whether no outdated pod is left, and the last new pod or the sentinels are still catching up
@@ -47,11 +48,15 @@ public record RolloutHealth(boolean planned, boolean finishing, Optional<String>
             return NONE;
         }
         RollingUpdate update = found.rollout().rollingUpdate();
-        Duration idle = Duration.between(wasRolling ? lastProgress(update, before) : now, now);
+        boolean advancing = found.observation().transfers().areAdvancing();
+        Duration idle = Duration.between(wasRolling && !advancing ? lastProgress(update, before) : now, now);
         Optional<String> incompatible = new StrandedReplicas(
                         update.data(), found.nodes(), found.observation().primaries())
                 .failure();
-        boolean planned = incompatible.isEmpty() && idle.compareTo(deadline) <= 0 && isOneStep(found, deadline, now);
+        boolean planned = incompatible.isEmpty()
+                && found.observation().transfers().describeLoops().isEmpty()
+                && idle.compareTo(deadline) <= 0
+                && isOneStep(found, deadline, now);
         if (!found.rollingOut()) {
             boolean finishing = planned
                     && !found.observation().health().resizing()
@@ -104,7 +109,9 @@ public record RolloutHealth(boolean planned, boolean finishing, Optional<String>
                 && Stream.concat(down(update.sentinels()), down(update.data())).allMatch(pod -> {
                     Duration limit =
                             pod.current() || pod.terminating() ? deadline : switchedOver ? SETTLING : Duration.ZERO;
-                    return !limit.isZero() && !pod.since().plus(limit).isBefore(now);
+                    return !limit.isZero()
+                            && (!pod.since().plus(limit).isBefore(now)
+                                    || found.observation().transfers().areAdvancing());
                 });
     }
 

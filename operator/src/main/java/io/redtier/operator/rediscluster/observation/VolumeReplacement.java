@@ -142,7 +142,9 @@ public final class VolumeReplacement {
         if (Following.hasCopy(cluster) && Following.isPromoting(cluster)) {
             return Optional.empty();
         }
-        boolean complete = observed.health().whole() && pods.allServe();
+        boolean complete = observed.health().whole()
+                && pods.allServe()
+                && observed.nodes().stream().noneMatch(NodeView::isWritingFiles);
         Optional<Step> restart = affected.stream()
                 .filter(one -> one.hasPod() && isCopied(one.node()))
                 .filter(one -> complete || isTheOnlyBrokenPod(one.node()))

@@ -28,8 +28,9 @@ public record ScaleIn(ClusterView view, TopologySpec spec, Optional<NodeView> pr
 
     /** How many data pods there have to be now. */
     public int podsNeeded() {
-        boolean safe = primary.filter(this::stays).isPresent()
-                && replicas().allMatch(node -> node.isInSyncWith(primary.get()));
+        boolean safe =
+                primary.filter(this::stays).filter(NodeView::hasCurrentFiles).isPresent()
+                        && replicas().allMatch(node -> node.isInSyncWith(primary.get()) && node.hasCurrentFiles());
         return current <= spec.dataPods() || safe ? spec.dataPods() : current;
     }
 
@@ -79,7 +80,7 @@ public record ScaleIn(ClusterView view, TopologySpec spec, Optional<NodeView> pr
         NodeView source = leaving.get();
         Optional<NodeView> target = view.nodes().stream()
                 .filter(node -> node.ordinal() < spec.dataPods() && !node.terminating())
-                .filter(node -> source.isPrimary() && node.isInSyncWith(source))
+                .filter(node -> source.isPrimary() && node.isInSyncWith(source) && node.hasCurrentFiles())
                 .filter(node -> node.data().offset() >= source.data().offset())
                 .findFirst();
         List<Step> steps = target.map(node -> List.<Step>of(

@@ -114,7 +114,9 @@ final class ReplicaPlanner {
 
     private boolean isCalm() {
         return view.nodes().stream()
-                .allMatch(node -> spec.keeps(node) && node.vitals().uptimeMillis() >= CALM_MILLIS);
+                .allMatch(node -> spec.keeps(node)
+                        && node.node().hasCurrentFiles()
+                        && node.vitals().uptimeMillis() >= CALM_MILLIS);
     }
 
     /**
@@ -239,8 +241,12 @@ final class ReplicaPlanner {
                                 >= spec.replicas()));
     }
 
+    /** Returns the remaining replicas that have the shard's data in memory and in their files. */
     private Stream<ShardNode> inSync(Shard shard) {
-        return shard.replicas().stream().filter(spec::keeps).filter(shard::isInSync);
+        return shard.replicas().stream()
+                .filter(spec::keeps)
+                .filter(shard::isInSync)
+                .filter(replica -> replica.node().hasCurrentFiles());
     }
 
     /** One at a time: an election is tried again only after four node timeouts. */
@@ -264,8 +270,9 @@ final class ReplicaPlanner {
     boolean canRemoveSurplus() {
         boolean allStaffed = ownership.shards().size() == spec.shards()
                 && ownership.shards().stream()
-                        .allMatch(shard ->
-                                spec.keeps(shard.primary()) && inSync(shard).count() >= spec.replicas());
+                        .allMatch(shard -> spec.keeps(shard.primary())
+                                && shard.primary().node().hasCurrentFiles()
+                                && inSync(shard).count() >= spec.replicas());
         return allStaffed
                 && new UnfinishedMigrations(spec, ownership, true).isEmpty()
                 && new UnreachableExcessPods(view, spec).isEmpty()

@@ -165,6 +165,7 @@ public final class SlotOwnership {
         return shard.replicas().stream()
                 .filter(allowed)
                 .filter(replica -> replica.node().isCloseBehind(shard.primary().node()))
+                .filter(replica -> replica.node().hasCurrentFiles())
                 .filter(this::canBeElected)
                 .max(Comparator.comparingLong(replica -> replica.node().data().offset()));
     }

@@ -77,7 +77,7 @@ public final class ClusterConditions {
         }
         String steps = found.plan().steps().stream().map(Step::describe).collect(Collectors.joining(", "));
         if (found.rollingOut()) {
-            String how = found.rollout().rollingUpdate().describe();
+            String how = found.rollout().rollingUpdate().describe() + transfers(found);
             if (steps.isEmpty() && found.observation().approvalNeeded().isPresent()) {
                 return Progressing.RESTART_NEEDS_APPROVAL.with(how + "; the rest of the rollout needs your approval");
             }
@@ -93,6 +93,12 @@ public final class ClusterConditions {
             return Progressing.FORMING.with(missing(cluster, found));
         }
         return Progressing.SETTLED.with("no changes are in progress" + later(found));
+    }
+
+    private static String transfers(ClusterState found) {
+        return found.observation().transfers().describe().stream()
+                .map(what -> "; " + what)
+                .collect(Collectors.joining());
     }
 
     private static String later(ClusterState found) {
@@ -140,10 +146,14 @@ public final class ClusterConditions {
                     + cluster.getMetadata().getName() + " -n "
                     + cluster.getMetadata().getNamespace() + " --prefix");
         }
+        List<String> loops = found.observation().transfers().describeLoops();
+        if (!loops.isEmpty()) {
+            return Degraded.SYNC_LOOP.with(String.join("; ", loops));
+        }
         if (found.observation().health().resizing()) {
             return ClusterSpec.isSharded(cluster)
                     ? Degraded.RESHARDING.with("shards are being added or removed; every slot has its replicas")
-                    : Degraded.SCALING_IN.with(String.join("; ", found.shortcomings()));
+                    : Degraded.SCALING_IN.with(String.join("; ", found.shortcomings()) + transfers(found));
         }
         boolean isPlanned = found.rolloutHealth().planned()
                 && found.faults().unreadyNodes().isEmpty()
@@ -298,6 +308,7 @@ public final class ClusterConditions {
                 .forEach(problem -> all.add(troubles.isEmpty() ? problem.message() : withApprovals(problem, cluster)));
         all.addAll(troubles);
         all.addAll(found.shortcomings());
+        all.addAll(found.observation().transfers().describe());
         absent(cluster, found).ifPresent(all::add);
         String unready = found.nodes().stream()
                 .filter(node -> !found.readyPods().contains(node.pod()))

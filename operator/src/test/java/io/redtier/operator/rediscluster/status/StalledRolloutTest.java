@@ -16,12 +16,15 @@ import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.KubernetesFaults;
+import io.redtier.operator.rediscluster.plan.NodeStorage;
+import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.plan.SentinelView.Watch;
+import io.redtier.operator.rediscluster.plan.Transfer;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
@@ -86,6 +89,48 @@ class StalledRolloutTest {
         nodes = IN_SYNC;
         assertThat(reconcile(700, ready(0, false), ready(1, false), pod(2, true, true, 699)))
                 .isEqualTo("Progressing AsExpected");
+    }
+
+    @Test
+    void aSyncThatAdvancesHasNoDeadlineAndShowsItsProgress() {
+        Transfer sync = new Transfer(Optional.of("has received 900 MiB of a full sync"), true, false, Set.of());
+        nodes = List.of(primary(0), replica(1, 0, 100), with(FileState.CURRENT, sync, outOfSync(2, 0)));
+        RollingPod[] pods = {ready(0, false), ready(1, false), unready(2, true)};
+
+        reconcile(0, pods);
+
+        assertThat(reconcile(5000, pods)).isEqualTo("Progressing AsExpected");
+        assertThat(cluster.getStatus().getConditions())
+                .anyMatch(one -> one.getType().equals("Progressing")
+                        && one.getMessage().contains("shop-2 has received 900 MiB"));
+    }
+
+    @Test
+    void aSyncLoopIsNamed() {
+        Transfer loop = new Transfer(Optional.of("starts one full sync after another"), false, true, Set.of());
+        nodes = List.of(primary(0), replica(1, 0, 100), with(FileState.CURRENT, loop, outOfSync(2, 0)));
+
+        assertThat(reconcile(1, ready(0, false), ready(1, false), unready(2, true)))
+                .isEqualTo("Degraded SyncLoop");
+        assertThat(degraded().getMessage()).isEqualTo("shop-2 starts one full sync after another");
+    }
+
+    @Test
+    void restartsAndTheSwitchoverWaitForTheFirstRewrite() {
+        nodes = List.of(
+                primary(0), replica(1, 0, 100), with(FileState.BEING_WRITTEN, Transfer.NONE, replica(2, 0, 100)));
+        reconcile(1, ready(0, false), ready(1, false), ready(2, true));
+        assertThat(plan()).isEmpty();
+        reconcile(2, ready(0, false), ready(1, true), ready(2, true));
+        assertThat(plan()).isEmpty();
+
+        nodes = IN_SYNC;
+        reconcile(3, ready(0, false), ready(1, true), ready(2, true));
+        assertThat(plan()).containsExactly("Failover from shop-0");
+    }
+
+    private static NodeView with(FileState files, Transfer transfer, NodeView node) {
+        return node.with(new NodeStorage(true, false, files, transfer));
     }
 
     @Test
