@@ -274,6 +274,14 @@ public final class LocalPods implements AutoCloseable {
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Kills the processes that Redis has forked for a snapshot or a rewrite. */
+    void killForks(String name) {
+        Process redis = pods.get(name).process();
+        redis.children()
+                .filter(child -> child.info().command().equals(redis.info().command()))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+
     /** Ends the pod in good order. */
     void stop(String name) {
         Process process = pods.get(name).process();
