@@ -147,7 +147,8 @@ public interface MigrationConditions {
                         "Forced", "The RedisCluster was promoted by force. The message states what may be lost.")
                 .normalEvent("Promoted");
         Reason COPY_INCOMPLETE = TYPE.problem(
-                        "CopyIncomplete", "The first copy is not complete, or a Redis node is loading its data.")
+                        "CopyIncomplete",
+                        "The first copy is not complete, or a Redis node is loading its data or writing its first append-only file.")
                 .waitsFor(COPY);
         Reason COMPARING = TYPE.problem("Comparing", "The operator is comparing the copy with the source.")
                 .waitsFor(OPERATOR);

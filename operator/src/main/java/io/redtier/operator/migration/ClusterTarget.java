@@ -3,6 +3,7 @@ package io.redtier.operator.migration;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.conditions.MigrationConditions.Promoted;
+import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -40,6 +41,12 @@ record ClusterTarget(
                             + " See the condition Following");
         }
         NodeView follower = followers.get(shard);
+        if (!follower.hasCurrentFiles() && cluster.getSpec().getSource().getPromote() != Promotion.Force) {
+            throw new Obstacle(
+                    Promoted.COPY_INCOMPLETE,
+                    "the promotion waits until the append-only file of " + follower.pod()
+                            + " holds the copy. If this persists, see the condition Degraded");
+        }
         return new Node(follower.pod(), connections.redis(follower.ip(), credentials));
     }
 
