@@ -2353,6 +2353,24 @@ spec:
                 || self.mode == ''Sentinel'' || !(has(self.externalAccess.nodePorts.sentinel)
                 || has(self.externalAccess.nodePorts.firstSentinelPod) || (self.mode
                 == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod)))'
+            - fieldPath: .config
+              message: min-replicas-to-write exceeds replicas or autoscaling.minReplicas,
+                so Redis would reject all writes; lower it, or add replicas
+              optionalOldSelf: true
+              rule: '!has(self.config) || !(''min-replicas-to-write'' in self.config)
+                || !self.config[''min-replicas-to-write''].matches(''^[0-9]{1,10}$'')
+                || int(self.config[''min-replicas-to-write'']) <= (has(self.autoscaling)
+                && has(self.autoscaling.maxReplicas) && !(has(self.autoscaling.dryRun)
+                && self.autoscaling.dryRun) ? (has(self.autoscaling.minReplicas) ?
+                self.autoscaling.minReplicas : 1) : self.replicas) || (oldSelf.hasValue()
+                && has(oldSelf.value().config) && ''min-replicas-to-write'' in oldSelf.value().config
+                && oldSelf.value().config[''min-replicas-to-write''] == self.config[''min-replicas-to-write'']
+                && (has(self.autoscaling) && has(self.autoscaling.maxReplicas) &&
+                !(has(self.autoscaling.dryRun) && self.autoscaling.dryRun) ? (has(self.autoscaling.minReplicas)
+                ? self.autoscaling.minReplicas : 1) : self.replicas) >= (has(oldSelf.value().autoscaling)
+                && has(oldSelf.value().autoscaling.maxReplicas) && !(has(oldSelf.value().autoscaling.dryRun)
+                && oldSelf.value().autoscaling.dryRun) ? (has(oldSelf.value().autoscaling.minReplicas)
+                ? oldSelf.value().autoscaling.minReplicas : 1) : oldSelf.value().replicas))'
           status:
             properties:
               autoscaling:
@@ -5751,6 +5769,24 @@ spec:
                 || self.mode == ''Sentinel'' || !(has(self.externalAccess.nodePorts.sentinel)
                 || has(self.externalAccess.nodePorts.firstSentinelPod) || (self.mode
                 == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod)))'
+            - fieldPath: .config
+              message: min-replicas-to-write exceeds replicas or autoscaling.minReplicas,
+                so Redis would reject all writes; lower it, or add replicas
+              optionalOldSelf: true
+              rule: '!has(self.config) || !(''min-replicas-to-write'' in self.config)
+                || !self.config[''min-replicas-to-write''].matches(''^[0-9]{1,10}$'')
+                || int(self.config[''min-replicas-to-write'']) <= (has(self.autoscaling)
+                && has(self.autoscaling.maxReplicas) && !(has(self.autoscaling.dryRun)
+                && self.autoscaling.dryRun) ? (has(self.autoscaling.minReplicas) ?
+                self.autoscaling.minReplicas : 1) : self.replicas) || (oldSelf.hasValue()
+                && has(oldSelf.value().config) && ''min-replicas-to-write'' in oldSelf.value().config
+                && oldSelf.value().config[''min-replicas-to-write''] == self.config[''min-replicas-to-write'']
+                && (has(self.autoscaling) && has(self.autoscaling.maxReplicas) &&
+                !(has(self.autoscaling.dryRun) && self.autoscaling.dryRun) ? (has(self.autoscaling.minReplicas)
+                ? self.autoscaling.minReplicas : 1) : self.replicas) >= (has(oldSelf.value().autoscaling)
+                && has(oldSelf.value().autoscaling.maxReplicas) && !(has(oldSelf.value().autoscaling.dryRun)
+                && oldSelf.value().autoscaling.dryRun) ? (has(oldSelf.value().autoscaling.minReplicas)
+                ? oldSelf.value().autoscaling.minReplicas : 1) : oldSelf.value().replicas))'
           status:
             description: The state of the RedisCluster, as last observed by the operator.
             properties:

@@ -91,6 +91,29 @@ public final class ConfigRules {
     public static final String PRIMARY_AUTH_MESSAGE =
             "primaryauth and primaryuser are set by spec.auth; remove them from config";
 
+    private static final String FEWEST_REPLICAS = "(has(self.autoscaling) && has(self.autoscaling.maxReplicas)"
+            + " && !(has(self.autoscaling.dryRun) && self.autoscaling.dryRun)"
+            + " ? (has(self.autoscaling.minReplicas) ? self.autoscaling.minReplicas : 1)"
+            + " : self.replicas)";
+    private static final String FEWEST_REPLICAS_BEFORE =
+            "(has(oldSelf.value().autoscaling) && has(oldSelf.value().autoscaling.maxReplicas)"
+                    + " && !(has(oldSelf.value().autoscaling.dryRun) && oldSelf.value().autoscaling.dryRun)"
+                    + " ? (has(oldSelf.value().autoscaling.minReplicas) ? oldSelf.value().autoscaling.minReplicas : 1)"
+                    + " : oldSelf.value().replicas)";
+
+    /** A rule of the spec. A stored value may stay, unless the number of replicas falls. */
+    static final String REPLICAS_TO_WRITE = "!has(self.config) || !('min-replicas-to-write' in self.config)"
+            + " || !self.config['min-replicas-to-write'].matches('^[0-9]{1,10}$')"
+            + " || int(self.config['min-replicas-to-write']) <= " + FEWEST_REPLICAS
+            + " || (oldSelf.hasValue() && has(oldSelf.value().config) && 'min-replicas-to-write' in oldSelf.value().config"
+            + " && oldSelf.value().config['min-replicas-to-write'] == self.config['min-replicas-to-write'] && "
+            + FEWEST_REPLICAS + " >= " + FEWEST_REPLICAS_BEFORE + ")";
+
+    /** The message for a {@code min-replicas-to-write} that the replicas cannot meet. */
+    public static final String REPLICAS_TO_WRITE_MESSAGE =
+            "min-replicas-to-write exceeds replicas or autoscaling.minReplicas,"
+                    + " so Redis would reject all writes; lower it, or add replicas";
+
     private ConfigRules() {}
 
     private static List<String> names(String list) {

@@ -151,6 +151,11 @@ import lombok.Data;
         message = "Standalone mode has only the ports redis and read, and Cluster mode only redis and firstRedisPod;"
                 + " remove the other ports",
         fieldPath = ".externalAccess.nodePorts")
+@ValidationRule(
+        value = ConfigRules.REPLICAS_TO_WRITE,
+        message = ConfigRules.REPLICAS_TO_WRITE_MESSAGE,
+        fieldPath = ".config",
+        optionalOldSelf = true)
 @Data
 public class RedisClusterSpec {
 

@@ -76,6 +76,11 @@ public final class ValueWarnings {
                                     "config",
                                     allKeys(matches("^(?!primary(auth|user)$)")),
                                     ConfigRules.PRIMARY_AUTH_MESSAGE),
+                            new ValueRule(
+                                    "",
+                                    ".config",
+                                    ValueWarnings::hasReplicasToWrite,
+                                    ConfigRules.REPLICAS_TO_WRITE_MESSAGE),
                             name("auth.passwordSecretRef.name"),
                             name("auth.users.*.passwordSecretRef.name"),
                             new ValueRule("auth.users.*.keys", all(matches("^[^~].*[^:]$|^[^~:]$")), UserSpec.KEYS),
@@ -156,6 +161,22 @@ public final class ValueWarnings {
         return Stream.concat(OF_CLUSTERS.stream(), OF_POLICIES.stream())
                 .map(ValueRule::message)
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean hasReplicasToWrite(Object value) {
+        if (!(value instanceof Map<?, ?> spec
+                && spec.get("config") instanceof Map<?, ?> config
+                && config.get("min-replicas-to-write") instanceof String required
+                && required.matches("[0-9]{1,10}"))) {
+            return true;
+        }
+        long fewest = spec.get("replicas") instanceof Number replicas ? replicas.longValue() : 0;
+        if (spec.get("autoscaling") instanceof Map<?, ?> scaling
+                && scaling.get("maxReplicas") != null
+                && !Boolean.TRUE.equals(scaling.get("dryRun"))) {
+            fewest = scaling.get("minReplicas") instanceof Number min ? min.longValue() : 1;
+        }
+        return Long.parseLong(required) <= fewest;
     }
 
     private static ValueRule name(String path) {

@@ -11,6 +11,7 @@ import io.redtier.testredis.Slow;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import redis.clients.jedis.Jedis;
 
 /** The status and the Events tell what clients experience. */
 @ExtendWith(Arena.Provider.class)
@@ -29,9 +30,11 @@ class StatusChaosIT {
             shop.awaitHealthy();
             assertThat(shop.status().getOperatorLease()).isNotEmpty();
 
-            shop.apply(Mode.Standalone.inMemory() + "config: {min-replicas-to-write: \"1\"}\n");
-            shop.awaitCondition("Ready", "False", "WritesRejected");
-            shop.apply(Mode.Standalone.inMemory());
+            try (Jedis redis = shop.connectTo(shop.status().getNodes().get(0))) {
+                redis.configSet("min-replicas-to-write", "1");
+                shop.awaitCondition("Ready", "False", "WritesRejected");
+                redis.configSet("min-replicas-to-write", "0");
+            }
             shop.awaitHealthy();
 
             shop.apply(Mode.Standalone.inMemory() + "paused: true\n");
