@@ -26,9 +26,15 @@ data:
     appendonly no
     rdb-del-sync-files yes
     # From spec.memory, spec.cluster and spec.config; also set on running nodes.
+    client-output-buffer-limit normal 0 0 0 replica 268435456 0 0 pubsub 33554432 8388608 60
+    lazyfree-lazy-expire yes
+    lazyfree-lazy-server-del yes
+    lazyfree-lazy-user-del yes
+    lazyfree-lazy-user-flush yes
     maxmemory 67108864
     maxmemory-policy noeviction
     port 0
+    repl-backlog-size 1048576
     tls-auth-clients no
     tls-ca-cert-file /etc/redtier/tls/ca.crt
     tls-cert-file /etc/redtier/tls/tls.crt

@@ -57,6 +57,7 @@ class LiveConfigIT {
             shop.awaitHealthy();
             List<String> pods = uids(shop);
             awaitDirective(shop, "timeout", "100");
+            awaitDirective(shop, "lazyfree-lazy-expire", "yes");
 
             shop.apply(
                     SENTINEL.formatted(
@@ -66,6 +67,7 @@ class LiveConfigIT {
             awaitDirective(shop, "timeout", "200");
             awaitDirective(shop, "maxmemory", String.valueOf(32 << 20));
             awaitDirective(shop, "maxmemory-policy", "allkeys-lru");
+            assertThat(directive(shop, "client-output-buffer-limit")).contains(" 33554432 0 0 ");
             awaitDirective(shop, "client-query-buffer-limit", String.valueOf(2 << 20));
             awaitDirective(shop, "min-replicas-to-write", "1");
             await("the ConfigMap has the directives too")

@@ -131,7 +131,7 @@ public class LiveConfigSync {
                         credentials,
                         learned,
                         done,
-                        change.isNews() ? "the spec changed" : "the node's value differed from the spec");
+                        change.isNews() ? "the spec or a default changed" : "the node's value differed from the spec");
                 if (refusal.isPresent()) {
                     refusals.put(credentials.clusterUid(), new Refusal(what, refusal.get()));
                     return new SyncResult(before.or(() -> refusal), learned, true, false, unknown, done, missed);

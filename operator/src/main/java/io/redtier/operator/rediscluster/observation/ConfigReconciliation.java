@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
+import io.redtier.operator.rediscluster.config.DefaultDirectives;
 import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.conversion.SentinelConversion;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -40,7 +42,7 @@ public final class ConfigReconciliation {
     private final RedisCluster cluster;
     private final Context<RedisCluster> context;
     private final TlsMove tls;
-    private final ConfigChange change;
+    private final SortedMap<String, String> inForce;
     private final ObservedNodeConfig readings;
     private final Zones zones;
 
@@ -60,7 +62,9 @@ public final class ConfigReconciliation {
         this.cluster = cluster;
         this.context = context;
         this.tls = tls;
-        this.change = NodeConfig.change(cluster, context, tls.on(), Set.of());
+        ConfigChange change =
+                NodeConfig.change(cluster, context, tls.on(), DefaultDirectives.initial(cluster), Set.of());
+        this.inForce = change.inForce();
         Set<String> names = new TreeSet<>(change.names());
         names.add(RedisConf.MAXMEMORY);
         names.add(RedisConf.PRIORITY);
@@ -80,7 +84,7 @@ public final class ConfigReconciliation {
         this.cluster = other.cluster;
         this.context = other.context;
         this.tls = other.tls;
-        this.change = other.change;
+        this.inForce = other.inForce;
         this.readings = readings;
     }
 
@@ -129,6 +133,8 @@ public final class ConfigReconciliation {
             ClusterPods pods) {
         List<NodeView> nodes = observation.configurable();
         Set<Pod> all = context.getSecondaryResources(Pod.class);
+        DefaultDirectives defaults = NodeConfig.defaults(cluster, context, readings.all());
+        ConfigChange change = NodeConfig.change(cluster, context, tls.on(), defaults, Set.of());
         SyncResult synced = liveConfig.sync(
                 credentials,
                 change,
@@ -168,11 +174,11 @@ public final class ConfigReconciliation {
         boolean untried = !synced.asked() && !pods.ready().isEmpty();
         ConfigChange taken = untried
                 ? change.withPreviousDirectives()
-                : NodeConfig.change(cluster, context, tls.on(), synced.learned())
+                : NodeConfig.change(cluster, context, tls.on(), defaults, synced.learned())
                         .withEarlierValues(readings.all().values());
-        AcceptedConfig untold = AcceptedConfig.of(
+        AcceptedConfig untold = defaults.recordIn(AcceptedConfig.of(
                 taken,
-                synced.everywhere() && nodes.size() == observation.nodes().size());
+                synced.everywhere() && nodes.size() == observation.nodes().size()));
         AcceptedConfig accepted = tls.since()
                 .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
                 .orElse(untold);
@@ -207,7 +213,7 @@ public final class ConfigReconciliation {
 
     /** Whether clients are to use TLS after {@link #apply} has had {@code result}. */
     public boolean speaksTls(Result result) {
-        return TlsDirectives.areOn(result.accepted().map(AcceptedConfig::live).orElse(change.inForce()));
+        return TlsDirectives.areOn(result.accepted().map(AcceptedConfig::live).orElse(inForce));
     }
 
     /** While the spec can't be applied: has a primary take writes again after an interrupted failover. */
@@ -217,7 +223,7 @@ public final class ConfigReconciliation {
             return List.of();
         }
         Map<String, String> open =
-                Map.of(RedisConf.REPLICAS_TO_WRITE, change.inForce().getOrDefault(RedisConf.REPLICAS_TO_WRITE, "0"));
+                Map.of(RedisConf.REPLICAS_TO_WRITE, inForce.getOrDefault(RedisConf.REPLICAS_TO_WRITE, "0"));
         return liveConfig.apply(credentials, observation.configurable(), readings, open);
     }
 }

@@ -5,9 +5,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.connection.PodOwnership;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.ConfigFile;
+import io.redtier.operator.rediscluster.config.DefaultDirectives;
+import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -39,7 +42,28 @@ public final class NodeConfig {
     public static AcceptedConfig initial(RedisCluster cluster) {
         String clients = ClusterSpec.clientCertificates(cluster) == ClientCertificates.None ? "no" : "optional";
         return AcceptedConfig.of(
-                change(cluster, Optional.empty(), ClusterSpec.wantsTls(cluster), clients, List.of(), Set.of()), true);
+                change(
+                        cluster,
+                        Optional.empty(),
+                        ClusterSpec.wantsTls(cluster),
+                        clients,
+                        List.of(),
+                        DefaultDirectives.initial(cluster),
+                        Set.of()),
+                true);
+    }
+
+    /** Returns the defaults for the running pods, whose directives {@code present} has by pod name. */
+    public static DefaultDirectives defaults(
+            RedisCluster cluster, Context<RedisCluster> context, Map<String, Map<String, String>> present) {
+        Optional<ConfigMap> map = map(cluster, context);
+        MaxMemory maxMemory = MaxMemory.of(cluster, context);
+        return DefaultDirectives.of(
+                maxMemory,
+                PodOwnership.pods(maxMemory.set().stream().toList(), context.getSecondaryResources(Pod.class)),
+                present,
+                inForce(map),
+                map.map(found -> found.getMetadata().getAnnotations()).orElse(Map.of()));
     }
 
     /**
@@ -48,13 +72,18 @@ public final class NodeConfig {
      * @param tls whether nodes are to speak TLS
      */
     public static ConfigChange change(
-            RedisCluster cluster, Context<RedisCluster> context, boolean tls, Set<String> learned) {
+            RedisCluster cluster,
+            Context<RedisCluster> context,
+            boolean tls,
+            DefaultDirectives defaults,
+            Set<String> learned) {
         return change(
                 cluster,
                 map(cluster, context),
                 tls,
                 Certificates.clientAuthentication(context),
                 TlsPods.sentinels(context),
+                defaults,
                 learned);
     }
 
@@ -93,6 +122,7 @@ public final class NodeConfig {
             boolean tls,
             String clients,
             List<Pod> sentinels,
+            DefaultDirectives defaults,
             Set<String> learned) {
         SortedMap<String, String> inForce = inForce(map);
         boolean sharded = ClusterSpec.isSharded(cluster);
@@ -108,7 +138,7 @@ public final class NodeConfig {
                 : inForce.containsKey(TlsDirectives.PORT) ? TlsDirectives.off(sharded) : Map.of();
         return ConfigChange.of(
                 RedisConf.live(cluster, ofTls),
-                ClusterSpec.config(cluster),
+                defaults.addTo(ClusterSpec.config(cluster)),
                 inForce,
                 map.map(present -> present.getMetadata().getAnnotations()).orElse(Map.of()),
                 learned,

@@ -7,9 +7,11 @@ import io.redtier.operator.rediscluster.model.DirectiveNames;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.ServerLine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +37,20 @@ class DirectivesIT {
     private Jedis redis;
 
     private void start(ServerLine server) throws IOException {
-        process = new ProcessBuilder(server.program(), "--bind", address, "--save", "", "--dir", directory.toString())
+        start(server, Map.of());
+    }
+
+    private void start(ServerLine server, Map<String, String> directives) throws IOException {
+        Path file = Files.writeString(directory.resolve("redis.conf"), ConfigFile.lines(directives));
+        process = new ProcessBuilder(
+                        server.program(),
+                        file.toString(),
+                        "--bind",
+                        address,
+                        "--save",
+                        "",
+                        "--dir",
+                        directory.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
@@ -97,5 +112,19 @@ class DirectivesIT {
         refused.removeIf(name -> !RefusedDirectives.in(Map.of(name, "1")).isEmpty());
 
         assertThat(refused).isNotEmpty().isSubsetOf(Directives.AT_START);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theOperatorsDefaultsApplyAtStartAndWhileRunning(ServerLine server) throws IOException {
+        String name = ReplicationBuffers.OUTPUT_LIMIT;
+        DefaultDirectives defaults =
+                new DefaultDirectives(new ReplicationBuffers(10L << 30, 5L << 30), Optional.empty());
+
+        start(server, defaults.addTo(Map.of(name, "pubsub 9 8 7")));
+        assertThat(redis.configGet(name).get(name)).endsWith(" 5368709120 0 0 pubsub 9 8 7");
+
+        redis.configSet(defaults.addTo(Map.of()));
+        assertThat(redis.configGet(name).get(name)).endsWith(" 5368709120 0 0 pubsub 33554432 8388608 60");
     }
 }

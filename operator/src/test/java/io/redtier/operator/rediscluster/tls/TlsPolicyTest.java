@@ -14,6 +14,7 @@ import io.redtier.crds.rediscluster.TlsVersion;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.config.ConfigChange;
+import io.redtier.operator.rediscluster.config.DefaultDirectives;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import java.util.List;
@@ -65,7 +66,8 @@ class TlsPolicyTest {
     }
 
     private static ConfigChange change(RedisCluster cluster, ConfigMap map, boolean tls) {
-        return NodeConfig.change(cluster, ReconciliationContext.with(cluster, map), tls, Set.of());
+        return NodeConfig.change(
+                cluster, ReconciliationContext.with(cluster, map), tls, DefaultDirectives.initial(cluster), Set.of());
     }
 
     private static Pod sentinel(CipherSuite... suites) {
