@@ -10,7 +10,6 @@ import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
@@ -53,7 +52,7 @@ final class FeatureSteps {
     }
 
     void autoscale(Reconciliation pass) {
-        if (ClusterSpec.isBecomingSentinel(pass.cluster)) {
+        if (pass.spec.holdsReplicas()) {
             return;
         }
         AutoscalingStep.Report report = autoscaling.apply(pass.cluster, pass.observed, pass.state, pass.context);

@@ -1,9 +1,11 @@
 package io.redtier.operator.rediscluster;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.follow.RecordStore;
+import io.redtier.operator.rediscluster.conversion.FirstReplicas;
 import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
 import io.redtier.operator.rediscluster.execution.PlanExecution.Outcome;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -12,6 +14,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.sizing.ForkRoom;
 import io.redtier.operator.rediscluster.status.StatusDraft;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +48,10 @@ final class Reconciliation {
     /** What keeps the spec from being applied. */
     Optional<BlockingError> error;
 
-    /** What a change to Sentinel mode waits for before it adds replicas. */
+    /** What the first replicas wait for, apart from memory. */
     Optional<BlockingError> modeChange = Optional.empty();
+
+    Optional<FirstReplicas.Wait> forkWait = Optional.empty();
 
     ClusterState state;
     Outcome executed = Outcome.nothing();
@@ -69,6 +74,13 @@ final class Reconciliation {
 
     void repeatWithin(Duration time) {
         dueIn = dueIn.filter(due -> due.compareTo(time) < 0).or(() -> Optional.of(time));
+    }
+
+    ForkRoom forkRoom() {
+        return ForkRoom.of(
+                cluster,
+                context.getSecondaryResources(Pod.class),
+                observed.config().readings()::memory);
     }
 
     boolean isPaused() {

@@ -31,6 +31,8 @@ import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.resize.InPlaceResize;
+import io.redtier.operator.rediscluster.resize.ResizeResult;
+import io.redtier.operator.rediscluster.resize.ResizeSubject;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
@@ -42,6 +44,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -81,9 +84,9 @@ final class RolloutStep {
         Set<StatefulSet> sets = context.getSecondaryResources(StatefulSet.class);
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         Rollout rollout = Rollout.of(cluster, sets, pods, context);
-        InPlaceResize.Result resized = ClusterPods.redisSet(cluster, sets)
+        ResizeResult resized = ClusterPods.redisSet(cluster, sets)
                 .map(set -> resize(pass, set, pods, rollout.rollingUpdate().data()))
-                .orElse(InPlaceResize.Result.NONE);
+                .orElse(ResizeResult.NONE);
         RollingUpdate update = rollout.rollingUpdate()
                 .keeping(resized.kept())
                 .keeping(SentinelConversion.keptPods(
@@ -92,7 +95,10 @@ final class RolloutStep {
                 .defer(maintenance.topology())
                 .with(update, maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
-        ClusterObservation rolling = resized.approval().map(updating::awaiting).orElse(updating);
+        ClusterObservation rolling = resized.approval()
+                .filter(any -> !pass.spec.holdsReplicas())
+                .map(updating::awaiting)
+                .orElse(updating);
         VolumeReplacement.Result volumes = VolumeReplacement.plan(
                 cluster,
                 rolling,
@@ -113,6 +119,9 @@ final class RolloutStep {
         Optional<BlockingError> error = pass.error
                 .filter(found -> found.reason() != ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS)
                 .or(() -> rejection(cluster, check, withheld.values(), context))
+                .or(() -> pass.forkWait
+                        .filter(any -> update.troubles().isEmpty())
+                        .map(wait -> wait.describe(resized.pending())))
                 .or(resized::pending)
                 .or(() -> pass.modeChange.filter(any -> update.troubles().isEmpty()))
                 .or(() -> pass.error);
@@ -142,17 +151,22 @@ final class RolloutStep {
                 : state;
     }
 
-    private InPlaceResize.Result resize(Reconciliation pass, StatefulSet set, Set<Pod> pods, RollingSet rolling) {
+    private ResizeResult resize(Reconciliation pass, StatefulSet set, Set<Pod> pods, RollingSet rolling) {
         ClusterObservation nodes = pass.observed.nodes();
+        Set<String> forking = new HashSet<>(pass.forkRoom().lacking().keySet());
+        if (!pass.spec.holdsReplicas()) {
+            forking.retainAll(pass.cluster.getSpec().getReplicas() > 0 ? nodes.primaries() : Set.of());
+        }
         return resize.apply(
-                new InPlaceResize.Subject(
+                new ResizeSubject(
                         pass.cluster,
                         set,
                         pods,
                         rolling,
                         pass.context.getSecondaryResources(PersistentVolumeClaim.class),
                         nodes.onlyCopies(),
-                        nodes.topology().sole()),
+                        nodes.topology().sole(),
+                        new ResizeSubject.Forks(forking, pass.spec.holdsReplicas())),
                 pass.context.getClient());
     }
 

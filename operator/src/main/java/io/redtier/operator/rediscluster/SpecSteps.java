@@ -4,6 +4,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.follow.FollowStep;
 import io.redtier.operator.rediscluster.adoption.AdoptionStep;
+import io.redtier.operator.rediscluster.conversion.FirstReplicas;
 import io.redtier.operator.rediscluster.conversion.SentinelConversion;
 import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
 import io.redtier.operator.rediscluster.execution.ConfigMapRefresh;
@@ -28,6 +29,7 @@ final class SpecSteps {
     private final Clock clock;
     private final AdoptionStep adoption;
     private final SentinelConversion conversion;
+    private final FirstReplicas firstReplicas;
 
     SpecSteps(
             StatusReport report,
@@ -37,6 +39,7 @@ final class SpecSteps {
             EventRecorder recorder,
             SentinelConversion conversion) {
         this.conversion = conversion;
+        this.firstReplicas = new FirstReplicas(memory);
         this.report = report;
         this.certificates = certificates;
         this.clock = clock;
@@ -61,7 +64,9 @@ final class SpecSteps {
     void resolveEffectiveSpec(Reconciliation pass) {
         RedisCluster cluster = pass.cluster;
         pass.spec = EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), pass.context);
-        if (conversion.holdsReplicas(cluster, pass.context)) {
+        int replicas = pass.spec.replicas().orElse(cluster.getSpec().getReplicas());
+        if (conversion.holdsReplicas(cluster, pass.context)
+                || firstReplicas.holdsShards(cluster, replicas, pass.context)) {
             pass.spec = pass.spec.withoutReplicas();
         }
         cluster.setSpec(pass.spec.override(cluster.getSpec()));
@@ -69,17 +74,27 @@ final class SpecSteps {
     }
 
     void advanceModeChange(Reconciliation pass) {
-        if (!ClusterSpec.isBecomingSentinel(pass.cluster)
+        if (!pass.spec.holdsReplicas()
                 || pass.isPaused()
                 || pass.observed.error().isPresent()) {
             return;
         }
+        pass.forkWait = FirstReplicas.check(pass.cluster, pass.forkRoom());
+        pass.repeatWithin(Duration.ofSeconds(pass.forkWait.isPresent() ? 5 : 1));
+        if (ClusterSpec.isSharded(pass.cluster)) {
+            if (pass.forkWait.isEmpty()) {
+                pass.modeChange = Optional.of(firstReplicas.releaseShards(pass.cluster));
+            }
+            return;
+        }
         ClusterObservation nodes = pass.observed.nodes();
         ConfigMapRefresh.request(pass.cluster, nodes.nodes(), pass.context);
+        if (pass.forkWait.isPresent()) {
+            return;
+        }
         pass.modeChange = Optional.of(conversion.advance(
                 pass.cluster,
                 pass.observed.config().readings().of(nodes.nodes().get(0).pod()).orElse(Map.of()),
                 nodes.health().shortcomings()));
-        pass.repeatWithin(Duration.ofSeconds(1));
     }
 }

@@ -19,6 +19,9 @@ import java.util.Optional;
  */
 public record MaxMemory(RedisCluster cluster, Optional<StatefulSet> set) {
 
+    /** On a Redis pod: its memory limit was raised to make room for a fork, and not for more data. */
+    public static final String RESIZED_FOR_FORK = "redtier.io/resized-for-fork";
+
     public static MaxMemory of(RedisCluster cluster, Context<RedisCluster> context) {
         return new MaxMemory(cluster, ClusterPods.redisSet(cluster, context.getSecondaryResources(StatefulSet.class)));
     }
@@ -29,10 +32,13 @@ public record MaxMemory(RedisCluster cluster, Optional<StatefulSet> set) {
      * @param present the value that the pod's Redis has; empty if that is unknown
      */
     public Optional<Long> forPod(Pod pod, Optional<Long> present) {
-        return RedisContainer.memoryLimit(pod).map(BigDecimal::longValue).flatMap(limit -> {
+        return RedisContainer.memoryLimit(pod).map(BigDecimal::longValue).flatMap(running -> {
+            boolean forFork = pod.getMetadata().getAnnotations().containsKey(RESIZED_FOR_FORK);
+            // After a rollback, the data has to fit into the other pods.
+            long limit = forFork ? Math.min(running, templateLimit().orElse(running)) : running;
             long wanted = NodeMemoryLimit.of(cluster).orElse(0L);
             Optional<Long> safe = present.filter(bytes -> bytes > 0 && bytes < limit);
-            if (safe.isPresent() && awaitsHigherLimit(pod, limit)) {
+            if (safe.isPresent() && (awaitsHigherLimit(pod, limit) || (forFork && !hasCurrentTemplate(pod)))) {
                 // A lower percentage of the new limit must not evict keys while the old limit still applies.
                 return Optional.of(Math.min(safe.get(), wanted));
             }

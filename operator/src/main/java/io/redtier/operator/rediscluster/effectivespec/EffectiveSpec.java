@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
+import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import java.time.Instant;
@@ -17,12 +18,14 @@ import java.util.Optional;
  * @param version the version of an automatic minor upgrade
  * @param shards the number of shards that autoscaling chose, or that a closed maintenance window keeps
  * @param replicas the number of replicas that autoscaling chose
+ * @param holdsReplicas whether the first replicas have to wait
  */
 public record EffectiveSpec(
         Optional<String> requestedVersion,
         Optional<String> version,
         Optional<Integer> shards,
         Optional<Integer> replicas,
+        boolean holdsReplicas,
         Maintenance maintenance) {
 
     /**
@@ -38,12 +41,13 @@ public record EffectiveSpec(
                 MinorUpgradeStep.version(cluster),
                 AutoscalingStep.shards(cluster, context).or(() -> maintenance.keptShards(cluster, context)),
                 AutoscalingStep.replicas(cluster, context),
+                false,
                 maintenance);
     }
 
-    /** Returns the same values with no replicas, for the first stage of a change to Sentinel mode. */
+    /** Returns the same values with no replicas, while the first replicas have to wait. */
     public EffectiveSpec withoutReplicas() {
-        return new EffectiveSpec(requestedVersion, version, shards, Optional.of(0), maintenance);
+        return new EffectiveSpec(requestedVersion, version, shards, Optional.of(0), true, maintenance);
     }
 
     public MaintenanceWindow window() {
@@ -52,7 +56,8 @@ public record EffectiveSpec(
 
     /** Returns a copy of {@code written} with these values, or {@code written} itself if it already has them. */
     public RedisClusterSpec override(RedisClusterSpec written) {
-        if (version.stream().allMatch(value -> value.equals(written.getVersion()))
+        if (!holdsReplicas
+                && version.stream().allMatch(value -> value.equals(written.getVersion()))
                 && shards.stream().allMatch(value -> value.equals(written.getShards()))
                 && replicas.stream().allMatch(value -> value.equals(written.getReplicas()))) {
             return written;
@@ -61,6 +66,10 @@ public record EffectiveSpec(
         version.ifPresent(effective::setVersion);
         shards.ifPresent(effective::setShards);
         replicas.ifPresent(effective::setReplicas);
+        if (holdsReplicas && effective.getConfig() != null) {
+            // The primary would reject all writes while it waits.
+            effective.getConfig().remove(RedisConf.REPLICAS_TO_WRITE);
+        }
         return effective;
     }
 }

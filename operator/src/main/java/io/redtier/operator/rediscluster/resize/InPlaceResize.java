@@ -1,30 +1,22 @@
 package io.redtier.operator.rediscluster.resize;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
-import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RedisContainer;
 import io.redtier.operator.rediscluster.placement.FreeCapacity;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.resize.ResizePass.Progress;
-import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
-import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import io.redtier.operator.status.ServerRefusal;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
 
@@ -35,32 +27,6 @@ import org.jboss.logging.Logger;
 public final class InPlaceResize {
 
     private static final Logger LOG = Logger.getLogger(InPlaceResize.class);
-
-    /**
-     * The Redis pods in one reconciliation.
-     *
-     * @param rolling must have been derived from {@code set} and {@code pods}
-     * @param onlyCopies names of the pods whose data no other Redis node has
-     */
-    public record Subject(
-            RedisCluster cluster,
-            StatefulSet set,
-            Collection<Pod> pods,
-            RollingSet rolling,
-            Collection<PersistentVolumeClaim> claims,
-            Set<String> onlyCopies,
-            SoleCopies approvals) {}
-
-    /**
-     * What the rolling update has to know.
-     *
-     * @param kept names of the outdated pods that must not be replaced
-     * @param pending why a pod does not get its resources
-     * @param approval the request to replace a pod that holds the only copy of its data
-     */
-    public record Result(Set<String> kept, Optional<BlockingError> pending, Optional<Problem> approval) {
-        public static final Result NONE = new Result(Set.of(), Optional.empty(), Optional.empty());
-    }
 
     private final Slot<Progress> progress;
     private final FreeCapacity capacity;
@@ -76,13 +42,13 @@ public final class InPlaceResize {
     }
 
     /** Takes the next step for each pod. All pods are resized simultaneously, because none of them is interrupted. */
-    public Result apply(Subject subject, KubernetesClient client) {
+    public ResizeResult apply(ResizeSubject subject, KubernetesClient client) {
         String uid = subject.cluster().getMetadata().getUid();
         ResizeRequests api = new ResizeRequests(client);
         withdrawRequests(subject, api);
         if (subject.rolling().outdated().isEmpty()) {
             progress.remove(uid);
-            return Result.NONE;
+            return ResizeResult.NONE;
         }
         String revision = subject.set().getStatus().getUpdateRevision();
         Progress known = progress.compute(
@@ -100,7 +66,7 @@ public final class InPlaceResize {
     }
 
     /** After the spec was reverted, the kubelet could still grant a request that it has deferred. */
-    private static void withdrawRequests(Subject subject, ResizeRequests api) {
+    private static void withdrawRequests(ResizeSubject subject, ResizeRequests api) {
         for (RollingPod current : subject.rolling().pods()) {
             Pod pod = pod(subject, current);
             if (!subject.rolling().observed()
@@ -134,7 +100,7 @@ public final class InPlaceResize {
         }
     }
 
-    private static Pod pod(Subject subject, RollingPod rolling) {
+    private static Pod pod(ResizeSubject subject, RollingPod rolling) {
         return subject.pods().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(rolling.name()))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.resize;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -51,7 +52,7 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
             return Action.WAIT;
         }
         ResourceRequirements target = target();
-        if (!has(RedisContainer.specified(pod.getSpec()).orElseThrow(), target, Map.of())) {
+        if (!isRequested()) {
             // If the request was made, another controller has changed the pod since, and keeps the last word.
             return asked ? Action.COMPLETE : Action.REQUEST;
         }
@@ -103,6 +104,23 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
 
     /** Returns why the kubelet does not resize the pod; empty unless it has judged the latest request. */
     Optional<String> blocker() {
+        return pending().or(this::failure).map(condition -> condition.getReason() + ": " + condition.getMessage());
+    }
+
+    /** Returns whether the kubelet has accepted the resize, and cannot apply it. */
+    boolean hasFailed() {
+        return pending().isEmpty() && failure().isPresent();
+    }
+
+    private Optional<PodCondition> failure() {
+        return pod.getStatus().getConditions().stream()
+                .filter(condition -> "PodResizeInProgress".equals(condition.getType())
+                        && "True".equals(condition.getStatus())
+                        && "Error".equals(condition.getReason()))
+                .findAny();
+    }
+
+    private Optional<PodCondition> pending() {
         return pod.getStatus().getConditions().stream()
                 .filter(condition ->
                         "PodResizePending".equals(condition.getType()) && "True".equals(condition.getStatus()))
@@ -110,8 +128,20 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
                         || condition
                                 .getObservedGeneration()
                                 .equals(pod.getMetadata().getGeneration()))
-                .findFirst()
-                .map(condition -> condition.getReason() + ": " + condition.getMessage());
+                .findFirst();
+    }
+
+    /** Returns whether the new template has a higher memory limit than the pod runs with. */
+    boolean raisesLimit() {
+        return RedisContainer.memoryLimit(pod)
+                .flatMap(limit -> RedisContainer.memoryLimit(after.getSpec())
+                        .filter(next -> next.subtract(limit).compareTo(ROUNDING.get(Amounts.MEMORY)) > 0))
+                .isPresent();
+    }
+
+    /** Returns whether the pod's spec has the {@link #target}. */
+    boolean isRequested() {
+        return has(RedisContainer.specified(pod.getSpec()).orElseThrow(), target(), Map.of());
     }
 
     /** Returns whether the replacement would request more than the pod runs with. */

@@ -12,8 +12,6 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RedisContainer;
 import io.redtier.operator.rediscluster.placement.FreeCapacity;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
-import io.redtier.operator.rediscluster.resize.InPlaceResize.Result;
-import io.redtier.operator.rediscluster.resize.InPlaceResize.Subject;
 import io.redtier.operator.status.ServerRefusal;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +37,9 @@ final class ResizePass {
     /** A deferred resize may succeed when other pods have terminated, and a condition may describe an earlier request. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** For how long a rolling update waits for the resize of a primary. The kubelet retries about once a minute. */
+    static final Duration FORK_PATIENCE = Duration.ofMinutes(2);
+
     /** What is known about the resize of one pod to one revision. Only one reconciliation at a time uses it. */
     static final class Attempt {
         private Optional<KubernetesClientException> rejection = Optional.empty();
@@ -54,7 +55,7 @@ final class ResizePass {
     /** What is known about the resize of all pods to one revision. */
     record Progress(String revision, Map<String, Optional<PodTemplateSpec>> templates, Map<String, Attempt> byPodUid) {}
 
-    private final Subject subject;
+    private final ResizeSubject subject;
     private final ResizeRequests api;
     private final Progress known;
     private final FreeCapacity capacity;
@@ -63,9 +64,11 @@ final class ResizePass {
     private final Set<String> kept = new HashSet<>();
     private final Map<String, String> blocked = new TreeMap<>();
     private final Map<String, String> needingApproval = new TreeMap<>();
+    private String remedy = "Lower spec.resources, or make room on a Kubernetes node";
+    private boolean awaitsForkRoom;
 
     ResizePass(
-            Subject subject,
+            ResizeSubject subject,
             ResizeRequests api,
             Progress known,
             FreeCapacity capacity,
@@ -88,6 +91,7 @@ final class ResizePass {
         } catch (KubernetesClientException e) {
             LOG.debugf("The resize of %s will be retried: %s", name, e.getMessage());
             kept.add(name);
+            awaitsForkRoom |= subject.forks().withoutRoom().contains(name);
         }
     }
 
@@ -116,6 +120,11 @@ final class ResizePass {
         Pod pod = resize.pod();
         Attempt attempt = known.byPodUid().computeIfAbsent(pod.getMetadata().getUid(), uid -> new Attempt());
         if (action == PodResize.Action.REPLACE) {
+            if (!failing
+                    && subject.forks().withoutRoom().contains(pod.getMetadata().getName())
+                    && resize.raisesLimit()) {
+                makeRoomForFork(resize, attempt);
+            }
             return !failing && keepsWithoutRoom(resize, attempt);
         }
         if (action == PodResize.Action.COMPLETE) {
@@ -124,9 +133,11 @@ final class ResizePass {
                     subject.cluster(), pod.getMetadata().getName() + " was resized without a restart" + limit(pod));
             return true;
         }
-        Optional<KubernetesClientException> rejection =
-                action == PodResize.Action.REQUEST ? request(resize, attempt) : Optional.empty();
-        if (rejection.filter(ResizeRequests::isUnsupported).isPresent()) {
+        Optional<KubernetesClientException> rejection = action == PodResize.Action.REQUEST
+                ? request(resize, attempt, () -> api.request(pod, resize.target(), known.revision()))
+                : Optional.empty();
+        if (rejection.filter(ResizeRequests::isUnsupported).isPresent()
+                && !subject.forks().held()) {
             return keepsWithoutRoom(resize, attempt);
         }
         Optional<String> blocker =
@@ -138,12 +149,35 @@ final class ResizePass {
         return keepsBlocked(resize, attempt, blocker.get());
     }
 
-    private Optional<KubernetesClientException> request(PodResize resize, Attempt attempt) {
+    /**
+     * Resizes a primary that will be replaced anyway, before a new replica makes it fork. If Kubernetes cannot do that, a rolling
+     * update continues, because it is the only other way to more memory.
+     */
+    private void makeRoomForFork(PodResize resize, Attempt attempt) {
+        Optional<KubernetesClientException> rejection = resize.isRequested()
+                ? Optional.empty()
+                : request(resize, attempt, () -> api.requestForFork(resize.pod(), resize.target()));
+        attempt.blockedSince = Objects.requireNonNullElse(attempt.blockedSince, now);
+        awaitsForkRoom |= rejection.isEmpty() && now.isBefore(attempt.blockedSince.plus(FORK_PATIENCE));
+        if (subject.forks().held()) {
+            rejection.map(ServerRefusal::words).or(resize::blocker).ifPresent(why -> block(resize, why));
+        }
+    }
+
+    private void block(PodResize resize, String why) {
+        blocked.put(resize.pod().getMetadata().getName(), why);
+        if (resize.hasFailed()) {
+            remedy = "Check the kubelet's log on the Kubernetes node "
+                    + resize.pod().getSpec().getNodeName();
+        }
+    }
+
+    private Optional<KubernetesClientException> request(PodResize resize, Attempt attempt, Runnable send) {
         if (now.isBefore(attempt.retryAt)) {
             return attempt.rejection;
         }
         try {
-            api.request(resize.pod(), resize.target(), known.revision());
+            send.run();
             return Optional.empty();
         } catch (KubernetesClientException e) {
             if (!ServerRefusal.is(e) && !ResizeRequests.isUnsupported(e)) {
@@ -167,14 +201,14 @@ final class ResizePass {
             return false;
         }
         node.ifPresent(found -> needingApproval.put(name, "the Kubernetes node " + found + " has room, but"));
-        blocked.put(name, why);
+        block(resize, why);
         return true;
     }
 
     /** A change that needs a restart must not exchange the only copy for a pod that cannot be scheduled. */
     private boolean keepsWithoutRoom(PodResize resize, Attempt attempt) {
         String name = resize.pod().getMetadata().getName();
-        if (mayRestart(name) || !resize.grows()) {
+        if (mayRestart(name) || !resize.grows() || subject.forks().held()) {
             return false;
         }
         if (!now.isBefore(attempt.roomCheckAt)) {
@@ -195,6 +229,10 @@ final class ResizePass {
 
     /** A replaced pod may have taken the room that was found before. */
     private Optional<String> otherNode(PodResize resize, Attempt attempt) {
+        if (resize.hasFailed()) {
+            // The kubelet has already allocated the resources.
+            return Optional.of(resize.pod().getSpec().getNodeName());
+        }
         Set<String> peers = subject.pods().stream()
                 .map(pod -> pod.getMetadata().getUid() + " " + pod.getSpec().getNodeName())
                 .collect(Collectors.toSet());
@@ -212,13 +250,16 @@ final class ResizePass {
                 .orElse("");
     }
 
-    Result result() {
+    ResizeResult result() {
+        if (awaitsForkRoom || subject.forks().held()) {
+            subject.rolling().outdated().stream().filter(pod -> !pod.isWreck()).forEach(pod -> kept.add(pod.name()));
+        }
         Optional<BlockingError> pending = blocked.values().stream()
                 .findFirst()
                 .map(why -> new BlockingError(
                         ConfigurationApplied.RESIZE_PENDING,
                         "Kubernetes cannot resize " + String.join(", ", blocked.keySet()) + " (" + why
-                                + "). Redis keeps running. Lower spec.resources, or make room on a Kubernetes node"));
+                                + "). Redis keeps running. " + remedy));
         String names = String.join(", ", needingApproval.keySet());
         String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";
         Optional<Problem> approval = needingApproval.values().stream()
@@ -228,6 +269,6 @@ final class ResizePass {
                         room + " no other Redis node has the data of " + names,
                         List.of(subject.approvals()
                                 .request(subject.rolling().template(), "replace " + names + " and " + cost))));
-        return new Result(Set.copyOf(kept), pending, approval);
+        return new ResizeResult(Set.copyOf(kept), pending, approval);
     }
 }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
@@ -50,6 +51,17 @@ record ResizeRequests(KubernetesClient client) {
                 patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
         metadata.putObject("annotations").put(PodResize.ANNOTATION, revision);
         resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    }
+
+    /** Requests the resources for a pod that stays outdated. The annotation names no revision, and only lets a revert withdraw them. */
+    void requestForFork(Pod pod, ResourceRequirements resources) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata")
+                .put("resourceVersion", pod.getMetadata().getResourceVersion())
+                .putObject("annotations")
+                .put(MaxMemory.RESIZED_FOR_FORK, "true")
+                .put(PodResize.ANNOTATION, "fork");
+        resize(resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()), resources);
     }
 
     void resize(Pod pod, ResourceRequirements resources) {

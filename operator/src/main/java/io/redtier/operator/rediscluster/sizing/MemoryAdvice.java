@@ -13,7 +13,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
  */
 public record MemoryAdvice(int recommended, int highest) {
 
-    private static final MemoryAdvice WITH_FORKS = new MemoryAdvice(40, 50);
+    static final MemoryAdvice WITH_FORKS = new MemoryAdvice(40, 50);
     private static final MemoryAdvice WITHOUT_FORKS = new MemoryAdvice(75, 85);
 
     private static final long MEBIBYTE = 1 << 20;

@@ -64,4 +64,19 @@ class MaxMemoryTest {
     private static Pod pod(int specified, int running) {
         return SizedPods.pod("limits: {memory: " + specified + "Mi}", "limits: {memory: " + running + "Mi}");
     }
+
+    @ParameterizedTest
+    @CsvSource({"400M, old", "100M, new"})
+    void theRoomForAForkIsNotGivenToDataEvenAfterARollback(String template, String revision) {
+        RedisCluster shop = Specs.sentinel();
+        shop.getSpec().getMemory().setMaxMemory(null);
+        shop.getSpec().getMemory().setMaxMemoryPercentOfLimit(75);
+        StatefulSet set = SizedPods.observed(shop, "limits: {memory: " + template + "}");
+        Pod pod = SizedPods.pod("limits: {memory: 400M}", "limits: {memory: 400M}");
+        pod.getMetadata().getAnnotations().put(MaxMemory.RESIZED_FOR_FORK, "true");
+        pod.getMetadata().getLabels().put(ClusterPods.REVISION, revision);
+
+        assertThat(new MaxMemory(shop, Optional.of(set)).forPod(pod, Optional.of(75_000_000L)))
+                .contains(75_000_000L);
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.NodeList;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodListBuilder;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
@@ -18,7 +19,6 @@ import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
-import io.redtier.operator.rediscluster.resize.InPlaceResize.Result;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.SoleCopies;
 import java.time.Instant;
@@ -60,7 +60,7 @@ class InPlaceResizeMockTest {
                 .andReturn(code, status(code, message))
                 .always();
 
-        Result result = apply(SizedPods.pod(SMALL, SMALL), Set.of("shop-0"), "");
+        ResizeResult result = apply(SizedPods.pod(SMALL, SMALL), Set.of("shop-0"), "");
 
         assertThat(result.kept().contains("shop-0")).isEqualTo(kept);
         assertThat(result.pending().isPresent()).isEqualTo(message.contains("quota"));
@@ -88,7 +88,7 @@ class InPlaceResizeMockTest {
         nodes(allocatable, taken);
         Pod pod = SizedPods.infeasible(LARGE, SMALL, 2);
 
-        Result first = apply(pod, Set.of(), "");
+        ResizeResult first = apply(pod, Set.of(), "");
         assertThat(first.kept()).containsExactly("shop-0");
         assertThat(first.pending().orElseThrow().message()).contains("shop-0", "Infeasible: not enough capacity");
 
@@ -120,7 +120,7 @@ class InPlaceResizeMockTest {
         apply(pod, Set.of("shop-0"), "");
         clock.advance(ResizePass.PATIENCE);
 
-        Result asking = apply(pod, Set.of("shop-0"), "");
+        ResizeResult asking = apply(pod, Set.of("shop-0"), "");
 
         assertThat(asking.kept()).containsExactly("shop-0");
         ApprovalRequest request = asking.approval().orElseThrow().approvals().get(0);
@@ -141,7 +141,7 @@ class InPlaceResizeMockTest {
         nodes(allocatable, "1Gi");
         Pod pod = SizedPods.pod(unlimited, unlimited);
 
-        Result result = apply(pod, Set.of(onlyCopy), "");
+        ResizeResult result = apply(pod, Set.of(onlyCopy), "");
 
         assertThat(result.kept().contains("shop-0")).isEqualTo(kept);
         assertThat(result.pending().isPresent()).isEqualTo(kept);
@@ -152,16 +152,71 @@ class InPlaceResizeMockTest {
         assertThat(apply(pod, Set.of(onlyCopy), approval).kept()).isEmpty();
     }
 
-    private Result apply(Pod pod, Set<String> onlyCopies, String approved) {
+    @Test
+    void reportsAResizeThatFailsInTheKubeletAndThenReplacesAReplica() {
+        revisions();
+        Pod pod = SizedPods.requested(LARGE, SMALL);
+        pod.getStatus()
+                .getConditions()
+                .add(new PodConditionBuilder()
+                        .withType("PodResizeInProgress")
+                        .withStatus("True")
+                        .withReason("Error")
+                        .withMessage("failed to write memory.max")
+                        .build());
+
+        assertThat(apply(pod, Set.of(), "").pending().orElseThrow().message())
+                .contains("failed to write memory.max", "kubelet");
+        clock.advance(ResizePass.PATIENCE);
+        assertThat(apply(pod, Set.of("shop-0"), "").approval()).isPresent();
+        assertThat(apply(pod, Set.of(), "").kept()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, false, true", "405, false, false", "405, true, true"})
+    void noPodIsReplacedWhileAPrimaryGetsRoomForItsFork(int code, boolean held, boolean waits) {
+        // The removed CPU limit needs a restart.
+        revisions("limits: {cpu: 1, memory: 256Mi}");
+        Pod primary = SizedPods.pod(SMALL, SMALL);
+        Pod replica = SizedPods.pod(SMALL, SMALL);
+        replica.getMetadata().setName("shop-1");
+        replica.getMetadata().setUid("p1");
+        server.expect().patch().withPath(POD).andReturn(200, primary).always();
+        server.expect()
+                .patch()
+                .withPath(POD + "/resize")
+                .andReturn(code, code == 200 ? primary : status(code, "unsupported"))
+                .always();
+        List<Pod> pods = List.of(primary, replica);
+        ResizeSubject subject = new ResizeSubject(
+                cluster,
+                set,
+                pods,
+                RollingSet.of(set, pods),
+                List.of(),
+                Set.of(),
+                new SoleCopies(Map.of(), "c1/2", "", ""),
+                new ResizeSubject.Forks(Set.of("shop-0"), held));
+
+        ResizeResult first = resize.apply(subject, client);
+        assertThat(first.kept()).hasSize(waits ? 2 : 0);
+        assertThat(first.pending().isPresent()).isEqualTo(held);
+
+        clock.advance(ResizePass.FORK_PATIENCE);
+        assertThat(resize.apply(subject, client).kept()).hasSize(held ? 2 : 0);
+    }
+
+    private ResizeResult apply(Pod pod, Set<String> onlyCopies, String approved) {
         return resize.apply(
-                new InPlaceResize.Subject(
+                new ResizeSubject(
                         cluster,
                         set,
                         List.of(pod),
                         RollingSet.of(set, List.of(pod)),
                         List.of(),
                         onlyCopies,
-                        new SoleCopies(Map.of(), "c1/2", approved, "")),
+                        new SoleCopies(Map.of(), "c1/2", approved, ""),
+                        new ResizeSubject.Forks(Set.of(), false)),
                 client);
     }
 
