@@ -208,6 +208,22 @@ public interface FeatureConditions {
                 TYPE.warning("LowHeadroom", "`maxmemory` leaves too little of the memory limit for forks and buffers.");
     }
 
+    interface VolumeAtRisk {
+        ConditionType TYPE = badIfTrue(
+                "VolumeAtRisk",
+                "Present while the [volumes](storage.md#volumes) are too small for `maxmemory`. The condition is only a warning.");
+        Reason VOLUME_TOO_SMALL = TYPE.problem(
+                "VolumeTooSmall", "A rewrite or snapshot of a full Redis may not fit. Raise `persistence.size`.");
+    }
+
+    interface SmallBacklog {
+        ConditionType TYPE = badIfTrue(
+                "SmallBacklog",
+                "Present while a RedisCluster from 1.1.0 or earlier has less than half of the recommended [replication backlog](memory-usage.md#replication-buffers). The condition is only advice.");
+        Reason SERVER_DEFAULT =
+                TYPE.problem("ServerDefault", "Raise `maxmemory`, or set `repl-backlog-size` in `spec.config`.");
+    }
+
     interface SlowScript {
         ConditionType TYPE =
                 badIfTrue("SlowScript", "Present after a long-running script or function has blocked a Redis node.");
