@@ -173,11 +173,11 @@ public interface RedisClusterConditions {
                 .stalls();
         Reason CHANGING_MODE = TYPE.problem(
                         "ChangingMode",
-                        "The RedisCluster is changing from Standalone to Sentinel mode. Replicas are added when the sentinels and the first Redis pod are prepared.")
+                        "The RedisCluster is changing from Standalone to Sentinel mode. Replicas are added when the sentinels and the first Redis pod are prepared, and that pod has room for a fork.")
                 .waitsFor(PODS);
         Reason MEMORY_NEEDS_APPROVAL = TYPE.warning(
                         "MemoryNeedsApproval",
-                        "A lower `maxmemory` would make Redis reject writes, or evict the locks or counters of a policy, and requires approval.")
+                        "A lower `maxmemory` would make Redis reject writes, or evict the locks or counters of a policy, and requires approval. So do the first replicas, if the only copy has no room for a fork.")
                 .stalls();
         Reason RESIZE_PENDING = TYPE.warning(
                 "ResizePending",

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.MemorySpec;
+import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -29,6 +30,10 @@ import java.util.function.Function;
 public final class RedisConf {
 
     public static final String MAXMEMORY = "maxmemory";
+
+    public static final String SAVE = "save";
+
+    private static final String SNAPSHOT_SCHEDULE = "3600 1 300 100 60 10000";
 
     /** Sentinels never promote a node where it is 0; Redis' default is 100. */
     public static final String PRIORITY = "replica-priority";
@@ -73,7 +78,7 @@ public final class RedisConf {
         OWN_DEFAULTS.forEach((name, value) -> lines.add(name + " " + value));
         switch (cluster.getSpec().getPersistence().getMode()) {
             case None -> lines.add("save \"\"").add("appendonly no").add("rdb-del-sync-files yes");
-            case Snapshot -> lines.add("save 3600 1 300 100 60 10000").add("appendonly no");
+            case Snapshot -> lines.add(SAVE + " " + SNAPSHOT_SCHEDULE).add("appendonly no");
             case AppendOnly -> lines.add("save \"\"").add("appendonly yes").add("appendfsync everysec");
         }
         if (ClusterSpec.isSharded(cluster)) {
@@ -135,6 +140,10 @@ public final class RedisConf {
             if (ClusterSpec.hasSentinels(cluster)) {
                 own.put(PRIORITY, barred.contains(name) ? "0" : USUAL_PRIORITY);
                 own.put(REPLICAS_TO_WRITE, config.getOrDefault(REPLICAS_TO_WRITE, "0"));
+            }
+            if (cluster.getSpec().getPersistence().getMode() == PersistenceMode.Snapshot) {
+                // Without a schedule, Redis does not save at shutdown either.
+                own.put(SAVE, SNAPSHOT_SCHEDULE);
             }
             all.put(name, own);
         }

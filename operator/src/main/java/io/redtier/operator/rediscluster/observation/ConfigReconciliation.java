@@ -21,6 +21,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.network.AvailabilityZones;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.redis.AofRewrites;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
@@ -70,6 +71,11 @@ public final class ConfigReconciliation {
         names.add(RedisConf.PRIORITY);
         names.add(RedisConf.REPLICAS_TO_WRITE);
         names.add(AvailabilityZones.DIRECTIVE);
+        switch (cluster.getSpec().getPersistence().getMode()) {
+            case AppendOnly -> names.add(AofRewrites.APPEND_ONLY);
+            case Snapshot -> names.add(RedisConf.SAVE);
+            case None -> {}
+        }
         if (ClusterSpec.isBecomingSentinel(cluster)) {
             names.add(SentinelConversion.CONFIRMATION);
         }

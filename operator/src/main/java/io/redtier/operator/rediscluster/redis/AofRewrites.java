@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeStorage;
 import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.redis.AofDamage.Stage;

@@ -10,6 +10,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;

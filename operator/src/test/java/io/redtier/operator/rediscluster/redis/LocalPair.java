@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import static io.redtier.operator.rediscluster.redis.LocalPair.REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.Transfer;
 import java.io.IOException;

@@ -1,9 +1,8 @@
-package io.redtier.operator.rediscluster.redis;
+package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.model.RedisContainer;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -22,7 +21,7 @@ public record RewriteRoom(long memoryLimit, long volumeSize) {
     }
 
     /** Returns whether a fork can copy every page, and the volume can hold a new file in addition to the old one. */
-    boolean fits(long dataBytes, long fileBytes) {
+    public boolean fits(long dataBytes, long fileBytes) {
         return 2 * dataBytes <= memoryLimit && dataBytes + fileBytes <= volumeSize;
     }
 }
