@@ -33,6 +33,19 @@ other_node() {
 create_small_volume() {
   local path=/var/lib/volumes/$NAMESPACE-$$
   on_node "$1" sh -c "mkdir -p $path && mount -t tmpfs -o size=$2m tmpfs $path"
+  offer_volume "$1" "$path" 1Gi
+}
+
+# create_disk NODE NUMBER MEGABYTES: the same with ext4 in a sparse file, which unlike a tmpfs does not count as the pod's memory.
+create_disk() {
+  local path=/var/lib/volumes/$NAMESPACE-$$-$2
+  on_node "$1" sh -c "mkdir -p $path && truncate --size $3M $path.disk && mkfs.ext4 -q -m 0 $path.disk \
+    && mount -o loop,discard $path.disk $path && rm $path.disk"
+  offer_volume "$1" "$path" "$3Mi"
+}
+
+# offer_volume NODE PATH CAPACITY
+offer_volume() {
   kubectl apply -f - >/dev/null <<YAML
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -42,12 +55,12 @@ volumeBindingMode: WaitForFirstConsumer
 ---
 apiVersion: v1
 kind: PersistentVolume
-metadata: {name: $NAMESPACE-$$}
+metadata: {name: ${2##*/}}
 spec:
   storageClassName: $NAMESPACE
-  capacity: {storage: 1Gi}
+  capacity: {storage: $3}
   accessModes: [ReadWriteOnce]
-  local: {path: $path}
+  local: {path: $2}
   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [$1]}]}]}}
 YAML
 }
