@@ -9,7 +9,6 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.Election;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Forget;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,21 +93,39 @@ final class FailoverPlanner {
                     "the primary of slots " + slots + " at " + last.ip()
                             + " does not answer; the other primaries will promote one of " + names(replicas)));
             forceElection(id, slots, last, replicas);
-        } else if (!unseen().isEmpty()) {
-            ShardNode replica = newest(replicas);
-            ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, unseen(), ownership);
-            if (takeover.isTaken(spec.approved())) {
-                takeOver(replica, takeover.reason());
-            } else {
-                problems.add(waitingForNodes(slots, List.of(takeover)));
-            }
+        } else if (!unseen().isEmpty()
+                || new ReplicaCopies(replicas).candidates().size() > 1) {
+            takeOverIfApproved(slots, new ReplicaCopies(replicas));
         } else {
             takeOver(
-                    newest(replicas),
+                    new ReplicaCopies(replicas).newest(),
                     "the primary of slots " + slots
                             + " is gone, the other primaries cannot elect a replacement, and no other node holds"
                             + " more of its data");
         }
+    }
+
+    private void takeOverIfApproved(Slots slots, ReplicaCopies copies) {
+        List<ApprovalRequest> requests = new ArrayList<>();
+        for (ShardNode replica : copies.candidates()) {
+            List<ShardNode> losers = new ArrayList<>(unseen());
+            losers.addAll(copies.rivalsOf(replica));
+            ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, losers, ownership);
+            if (takeover.isTaken(spec.approved())) {
+                takeOver(replica, takeover.reason());
+                return;
+            }
+            requests.add(takeover);
+        }
+        problems.add(
+                unseen().isEmpty()
+                        ? new Problem(
+                                Degraded.AMBIGUOUS_PRIMARY,
+                                "the primary of slots " + slots
+                                        + " is gone, and any of these replicas may have the latest data: "
+                                        + names(copies.candidates()),
+                                requests)
+                        : waitingForNodes(slots, requests));
     }
 
     /**
@@ -135,7 +152,7 @@ final class FailoverPlanner {
      * would compete for votes.
      */
     private void forceElection(String id, Slots slots, ClusterNodesEntry last, List<ShardNode> replicas) {
-        ShardNode replica = newest(replicas);
+        ShardNode replica = new ReplicaCopies(replicas).newest();
         boolean ended = view.nodes().stream()
                 .filter(node -> node.ip().equals(last.ip()))
                 .anyMatch(node -> node.isStopped() || node.isDown() && !replica.isConnectedTo(id));
@@ -171,7 +188,7 @@ final class FailoverPlanner {
         }
         if (last == null || isDead(last)) {
             takeOver(
-                    newest(replicas),
+                    new ReplicaCopies(replicas).newest(),
                     "its primary was lost while importing slots and may have held keys of those slots");
         } else {
             problems.add(new Problem(
@@ -204,7 +221,10 @@ final class FailoverPlanner {
 
     /** No node that answers has a copy; one that does not may have it. */
     private void reassignUnseenSlots(String id, Slots slots) {
-        Optional<Shard> heir = ownership.heir();
+        // Redis rejects slots that the heir attributes to another node than the forgotten one.
+        Optional<Shard> heir = ownership.heir().filter(shard -> shard.primary().entries().stream()
+                .noneMatch(
+                        entry -> !entry.id().equals(id) && entry.claim().slots().intersects(slots)));
         Optional<ApprovalRequest> approval =
                 heir.map(shard -> ApprovalRequests.giveAway(shard, slots, missing(), ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
@@ -229,21 +249,6 @@ final class FailoverPlanner {
                         + " have no running owner and are not reassigned until these pods report what data they hold: "
                         + names(missing()),
                 approvals);
-    }
-
-    /** The replica with the newest data. */
-    private static ShardNode newest(List<ShardNode> replicas) {
-        List<ShardNode> candidates = replicas.stream()
-                .filter(node ->
-                        replicas.stream().noneMatch(other -> other.node().isAheadOf(node.node())))
-                .toList();
-        Comparator<ShardNode> byData = Comparator.comparing(
-                        (ShardNode node) -> !node.node().hasLoadedIncompleteFiles())
-                .thenComparingLong(node -> node.node().data().keys());
-        return (candidates.isEmpty() ? replicas : candidates)
-                .stream()
-                        .max(byData.thenComparing(node -> -node.node().ordinal()))
-                        .orElseThrow();
     }
 
     /** A replica can't forget its own primary, so one that still has replicas is kept. */

@@ -52,6 +52,26 @@ class ShardsApprovalTest {
     }
 
     @Test
+    void keyCountsDoNotChooseBetweenRestartedReplicas() {
+        ModelCluster model = formed(2, true);
+        model.restart(4, true);
+        model.restart(5, true);
+        model.wipe(0);
+        model.settle();
+        ShardsView view = new AccidentView().of(model);
+
+        FailoverPlanner waiting = new FailoverPlanner(view, model.spec, SlotOwnership.of(view));
+
+        assertThat(waiting.steps()).isEmpty();
+        List<ApprovalRequest> requests = waiting.problems().get(0).approvals();
+        assertThat(requests).hasSize(2);
+        assertThat(requests.get(1).what()).startsWith("let shop-5").endsWith("only on shop-4 will be lost");
+        assertThat(new FailoverPlanner(view, spec(2, true, requests.get(1).id()), SlotOwnership.of(view)).steps())
+                .extracting(Step::describe)
+                .containsExactly("Takeover by shop-5");
+    }
+
+    @Test
     void slotsOfANodeThatDoesNotComeBackAreGivenAwayEmpty() {
         ModelCluster model = formed(0, true);
         model.stop(1);
