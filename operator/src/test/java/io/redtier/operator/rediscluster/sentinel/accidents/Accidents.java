@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** One seeded sequence of faults and user actions, followed by healing and a restart of every pod. Mutable. */
 final class Accidents {
 
-    private static final int HEALING_TICKS = 600;
+    private static final int HEALING_TICKS = 900;
     /** The documented 5 s, in ticks. */
     private static final int READY_DELAY = 2;
 
@@ -61,6 +61,9 @@ final class Accidents {
                         .toList());
         awaitHealthy();
         tier.replication.syncTicks = pick(List.of(0, 1, 6, 30));
+        if (random.nextBoolean()) {
+            useLargeData();
+        }
         for (int events = random.nextInt(3, 16); events > 0; events--) {
             happen();
             for (int ticks = pick(List.of(0, 0, 1, 2, 4, 8, 25, 70)); ticks > 0; ticks--) {
@@ -83,10 +86,18 @@ final class Accidents {
         }
     }
 
+    private void useLargeData() {
+        tier.replication.syncTicks = pick(List.of(6, 15, 30));
+        tier.replication.loadTicks = pick(List.of(2, 10));
+        tier.replication.rewriteTicks = pick(List.of(10, 30));
+        tier.nodes.forEach(node -> node.overwritten = true);
+        tier.log("the data is large, and clients overwrite keys");
+    }
+
     private void happen() {
         Machine machine = pick(tier.machines);
         String onMachine = " Kubernetes node " + tier.machines.indexOf(machine);
-        switch (random.nextInt(25)) {
+        switch (random.nextInt(tier.replication.rewriteTicks > 0 ? 29 : 25)) {
             case 0, 1 -> toPod("crash", Pod::kill);
             case 2 -> toPod("freeze", pod -> pod.frozen = pod.running);
             case 3 -> act("resume all", () -> tier.pods().forEach(pod -> pod.frozen = false));
@@ -104,7 +115,8 @@ final class Accidents {
             case 19 -> act("change the leader", this::changeLeader);
             case 20, 21 -> changeVersion(15 - tier.version);
             case 22, 23 -> crashPrimaries();
-            default -> scale();
+            case 24 -> scale();
+            default -> new FirstRewriteAccident(tier, operator, random, this::tick).apply();
         }
         tier.ledger.forgetDestroyed();
     }
@@ -165,6 +177,7 @@ final class Accidents {
         if (pod instanceof RedisPod node && node.isManaged()) {
             node.delete();
             node.disk.clear();
+            node.files.erase();
             node.aside.clear();
             node.diskFull = false;
         }

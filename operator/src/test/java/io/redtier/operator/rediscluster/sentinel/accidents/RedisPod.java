@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.sentinel.accidents;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.ModelFiles;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
@@ -12,7 +13,7 @@ import io.redtier.operator.rediscluster.plan.WriteProgress;
 import java.util.BitSet;
 import java.util.Optional;
 
-/** A Redis node of the model. Each write has a number and its own key. Mutable. */
+/** A Redis node of the model. Each write has a number. Mutable. */
 final class RedisPod extends Pod {
 
     static final int NEVER = -1;
@@ -21,8 +22,19 @@ final class RedisPod extends Pod {
     private static final int BACKLOG_BYTES = 3000;
 
     final BitSet memory = new BitSet();
-    /** The append-only file, which is synced after each write. */
+    /** The append-only file, which is synced after each write, or the snapshot of a full sync until the first rewrite ends. */
     final BitSet disk = new BitSet();
+
+    final ModelFiles<BitSet> files = new ModelFiles<>();
+
+    /** Whether clients overwrite keys, so that all copies have the same number of keys. */
+    boolean overwritten;
+
+    /** Ticks until the data is loaded. Redis rejects REPLICAOF meanwhile. */
+    int loading;
+
+    /** The snapshot of the current full sync, for as long as the primary buffers the later writes; otherwise null. */
+    Replication.Snapshot incoming;
 
     /** Files of a later version, which the start script has moved aside until the node is in sync. */
     final BitSet aside = new BitSet();
@@ -85,7 +97,7 @@ final class RedisPod extends Pod {
 
     @Override
     boolean serves() {
-        return isPrimary() || linked || lingering;
+        return loading == 0 && (isPrimary() || ((linked || lingering) && !files.isRewriting()));
     }
 
     void start(String id, Role startRole) {
@@ -112,12 +124,15 @@ final class RedisPod extends Pod {
         super.kill();
         unlink();
         memory.clear();
+        loading = 0;
+        files.crash().ifPresent(this::store);
     }
 
     private void unlink() {
         linked = false;
         lingering = false;
         copying = 0;
+        incoming = null;
     }
 
     @Override
@@ -133,6 +148,7 @@ final class RedisPod extends Pod {
             fork = offset;
             history = newHistory;
             role = Role.PRIMARY;
+            files.removeMarker();
             follows = "";
             flushed = false;
             unlink();
@@ -161,26 +177,37 @@ final class RedisPod extends Pod {
                         || history.equals(source.previous) && offset <= source.fork);
     }
 
+    /** Replaces the data with the snapshot of a full sync. */
+    void load(Replication.Snapshot snapshot, int rewriteTicks) {
+        previous = "";
+        fork = -1;
+        history = snapshot.history();
+        offset = snapshot.offset();
+        backlogStart = offset + 1;
+        era = snapshot.era();
+        flushed = false;
+        aside.clear();
+        memory.clear();
+        memory.or(snapshot.data());
+        if (persistent) {
+            files.synced((BitSet) disk.clone(), snapshot.data(), rewriteTicks);
+            store(memory);
+        }
+    }
+
+    /** Receives the writes that the source has made since this node's offset. */
     void copy(RedisPod source) {
-        if (!canResumeFrom(source)) {
-            previous = "";
-            fork = -1;
-            backlogStart = source.offset + 1;
-        } else {
-            changes += source.memory.cardinality() - memory.cardinality();
-            if (!history.equals(source.history)) {
-                previous = history;
-                fork = offset;
-            }
+        changes += source.memory.cardinality() - memory.cardinality();
+        if (!history.equals(source.history)) {
+            previous = history;
+            fork = offset;
         }
         history = source.history;
         offset = source.offset;
         era = source.era;
         unlink();
         linked = true;
-        flushed = false;
         idle = 0;
-        aside.clear();
         unlinked = 0;
         memory.clear();
         memory.or(source.memory);
@@ -195,32 +222,40 @@ final class RedisPod extends Pod {
     }
 
     void sync() {
-        if (persistent && running && !diskFull && !flushed) {
-            diskVersion = version;
-            disk.clear();
-            disk.or(memory);
+        if (persistent && running && !diskFull && !flushed && !files.isRewriting()) {
+            store(memory);
         }
+    }
+
+    private void store(BitSet data) {
+        diskVersion = version;
+        disk.clear();
+        disk.or(data);
     }
 
     /** @param lacksReplicas whether the node answers writes with NOREPLICAS */
     NodeView view(boolean lacksReplicas) {
+        State answering = loading > 0 ? State.LOADING : State.UP;
         State state = !exists() || !running && isManaged() && gated == 0
                 ? State.STOPPED
-                : answers(0) ? State.UP : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
+                : answers(0) ? answering : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
         Optional<NodeIssue> issue = Optional.of(new NodeIssue(Degraded.DISK_WRITES_FAILING, "rejects writes"))
                 .filter(any -> diskFull)
                 .or(() -> Optional.of(new NodeIssue(Degraded.TOO_FEW_REPLICAS, "rejects writes"))
                         .filter(any -> lacksReplicas))
                 .filter(any -> state == State.UP);
-        return new NodeView(name, uid, ip, state, terminating, label, state == State.UP ? data() : Data.NONE, issue);
+        Data data = state == State.UP ? files.observed(data(), persistent, diskFull) : Data.NONE;
+        return new NodeView(name, uid, ip, state, terminating, label, data, issue);
     }
 
     private Data data() {
-        long downMillis = serves() ? 0 : unlinked == NEVER ? Long.MAX_VALUE : unlinked * Tier.TICK_MILLIS;
+        long downMillis = isPrimary() || linked || lingering
+                ? 0
+                : unlinked == NEVER ? Long.MAX_VALUE : unlinked * Tier.TICK_MILLIS;
         return new Data(
                 role,
                 new Position(history, previous, offset),
-                memory.cardinality(),
+                overwritten && !memory.isEmpty() ? 1000 : memory.cardinality(),
                 new Link(
                         follows,
                         linked || lingering,
@@ -238,6 +273,7 @@ final class RedisPod extends Pod {
     public String toString() {
         return name + "@" + ip + (running ? " " + role + ">" + follows : " down") + " " + history + "/" + previous + ":"
                 + offset + " keys " + memory.cardinality() + "/" + disk.cardinality() + " label " + label + " v"
-                + version + (barred ? " barred" : "") + " requires " + required;
+                + version + (barred ? " barred" : "") + (files.isMarked() ? " marked" : "")
+                + (files.isRewriting() ? " rewriting" : "") + " requires " + required;
     }
 }

@@ -191,7 +191,10 @@ final class SentinelPod extends Pod {
     }
 
     private Stream<RedisPod> known() {
-        return replicas.stream().map(tier::at).filter(Objects::nonNull).filter(this::reaches);
+        return replicas.stream()
+                .map(tier::at)
+                .filter(Objects::nonNull)
+                .filter(node -> reaches(node) && node.loading == 0);
     }
 
     private void promote(RedisPod node) {

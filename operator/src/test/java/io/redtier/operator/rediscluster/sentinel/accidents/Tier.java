@@ -95,7 +95,7 @@ final class Tier {
     }
 
     boolean acceptsWrites(RedisPod node) {
-        return node.isPrimary() && !node.frozen && !node.diskFull && !lacksReplicas(node);
+        return node.isPrimary() && node.loading == 0 && !node.frozen && !node.diskFull && !lacksReplicas(node);
     }
 
     String newId() {
@@ -123,6 +123,7 @@ final class Tier {
         nodes.forEach(node -> runKubernetes(node, node.ordinal < size));
         sentinels.forEach(sentinel -> runKubernetes(sentinel, true));
         ledger.forgetDestroyed();
+        nodes.stream().filter(Pod::isActive).forEach(Replication::advanceFiles);
         sentinels.stream().filter(Tier::isStarting).forEach(this::start);
         nodes.stream().filter(Tier::isStarting).forEach(this::start);
         List<SentinelPod> watching =
@@ -133,7 +134,7 @@ final class Tier {
         watching.forEach(SentinelPod::failOverIfNeeded);
         watching.forEach(SentinelPod::reconfigure);
         for (RedisPod node : nodes) {
-            if (node.isActive() && node.role == Role.PARKED) {
+            if (node.isActive() && node.loading == 0 && node.role == Role.PARKED) {
                 leaveParking(node);
             } else if (node.isActive() && node.isPrimary() && node.offset > 0) {
                 node.offset += HELLO_BYTES;
@@ -198,6 +199,7 @@ final class Tier {
             node.disk.clear();
         }
         node.start(newId(), sentinels.isEmpty() ? Role.PRIMARY : Role.PARKED);
+        node.loading = node.disk.isEmpty() ? 0 : replication.loadTicks;
     }
 
     private void leaveParking(RedisPod node) {
