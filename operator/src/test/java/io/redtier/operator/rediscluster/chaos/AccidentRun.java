@@ -86,7 +86,10 @@ final class AccidentRun {
                 writers = started;
                 awaitConfirmedWrites();
                 for (int round = 0; round < rounds; round++) {
-                    round();
+                    round(
+                            setup.large() && round == 0
+                                    ? new FirstRewriteAccident(shop, writers, random, this::note)::apply
+                                    : this::applyRandomAccidents);
                 }
                 restartEveryPod();
                 assertThat(ready.violations()).isEmpty();
@@ -101,8 +104,7 @@ final class AccidentRun {
         }
     }
 
-    private void round() {
-        Instant begin = Instant.now();
+    private void applyRandomAccidents() {
         int count = 2 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
             note(accidents.applyNext());
@@ -114,6 +116,11 @@ final class AccidentRun {
         if (random.nextInt(4) > 0) {
             approveAndWrite();
         }
+    }
+
+    private void round(Runnable faults) {
+        Instant begin = Instant.now();
+        faults.run();
         boolean longLoss = accidents.allowsLongLoss();
         boolean keptAllCopies = accidents.keptAllCopies();
         note("repair all faults");
@@ -246,7 +253,7 @@ final class AccidentRun {
             try (Jedis jedis = writers.connect(node.getIp())) {
                 processes.add(EverySideWriters.runId(jedis));
                 if (jedis.info("replication").contains("role:master")) {
-                    keys.addAll(jedis.keys("{*"));
+                    keys.addAll(setup.keys().read(jedis));
                     primaries++;
                 }
             }

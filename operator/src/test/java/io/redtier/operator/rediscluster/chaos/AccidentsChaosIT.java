@@ -28,13 +28,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * </ul>
  *
  * <p>A seed fixes the choices, but not the timing of the servers. {@code -Daccidents.servers=3,17} selects seeds.
+ * Seeds from {@link AccidentSetup#FIRST_LARGE_SEED} on imitate large data, and begin with a {@link FirstRewriteAccident}.
  */
 @ExtendWith(Arena.Provider.class)
-@Slow(minutes = 24)
+@Slow(minutes = 36)
 class AccidentsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(AccidentsChaosIT.class);
     private static final int SEEDS = 30;
+    private static final int LARGE_SEEDS = 6;
     private static final int ROUNDS = 2;
 
     /** Node loss and operator restarts affect a whole Kubernetes cluster, so concurrent seeds need one each. */
@@ -75,7 +77,11 @@ class AccidentsChaosIT {
     private static List<Integer> seeds() {
         String selected = System.getProperty("accidents.servers", "");
         return selected.isEmpty()
-                ? IntStream.rangeClosed(1, SEEDS).boxed().toList()
+                ? IntStream.concat(
+                                IntStream.rangeClosed(1, SEEDS),
+                                IntStream.range(0, LARGE_SEEDS).map(i -> AccidentSetup.FIRST_LARGE_SEED + i))
+                        .boxed()
+                        .toList()
                 : Arrays.stream(selected.split(",")).map(Integer::valueOf).toList();
     }
 }

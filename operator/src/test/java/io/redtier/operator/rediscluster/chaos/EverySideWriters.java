@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
@@ -53,6 +54,7 @@ final class EverySideWriters implements AutoCloseable {
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private final Map<String, Long> lastSuccess = new ConcurrentHashMap<>();
     private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
+    private final Set<String> padded = ConcurrentHashMap.newKeySet();
     private final AtomicLong numbers = new AtomicLong();
     private final List<Client> clients;
     private final ScheduledExecutorService threads;
@@ -170,10 +172,14 @@ final class EverySideWriters implements AutoCloseable {
         }
 
         private void write(String tag) {
-            String key = tag + numbers.incrementAndGet();
+            if (setup.large() && !padded.contains(tag)) {
+                AccidentKeys.pad(jedis, tag, setup.paddingPerTag());
+                padded.add(tag);
+            }
+            long number = numbers.incrementAndGet();
             long sentAt = System.nanoTime();
             int replicas = allReplicas();
-            jedis.set(key, "value");
+            setup.keys().write(jedis, tag, number);
             if (name.equals(SERVICE) || setup.mode() == Mode.Cluster) {
                 lastSuccess.put(tag, System.nanoTime());
             }
@@ -181,7 +187,7 @@ final class EverySideWriters implements AutoCloseable {
             try {
                 confirmed = replicas == 0 || jedis.waitReplicas(replicas, WAIT_MILLIS) >= replicas;
             } finally {
-                writes.add(new Write(key, name, process, sentAt, confirmed));
+                writes.add(new Write(tag + number, name, process, sentAt, confirmed));
             }
         }
 

@@ -1,0 +1,95 @@
+package io.redtier.operator.rediscluster.chaos;
+
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.operator.rediscluster.ClusterUnderTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Replaces a primary while its replicas write their first append-only file after a full sync, and crashes the successor. */
+record FirstRewriteAccident(ClusterUnderTest shop, EverySideWriters writers, Random random, Consumer<String> log) {
+
+    private static final String REWRITING = "aof_rewrite_in_progress:1";
+    private static final Duration SYNC = Duration.ofMinutes(3);
+    private static final Duration PROMOTION = Duration.ofSeconds(45);
+
+    /** Expects a healthy RedisCluster. */
+    void apply() {
+        NodeStatus primary = Mode.primary(shop);
+        List<NodeStatus> replicas = shop.status().getNodes().stream()
+                .filter(node -> Objects.equals(node.getShard(), primary.getShard()))
+                .filter(node -> !node.getPod().equals(primary.getPod()))
+                .toList();
+        // An append-only file has no replication ID, so a restart causes a full sync.
+        replicas.forEach(this::kill);
+        await("a replica is in its first rewrite").atMost(SYNC).until(() -> replicas.stream()
+                .anyMatch(node -> reports(node, "master_link_status:up", REWRITING)));
+        AccidentRun.elapse(Duration.ofSeconds(2));
+        boolean wholeShard = random.nextInt(3) > 0;
+        replace(primary);
+        NodeStatus victim = awaitSuccessor(replicas).orElse(replicas.get(0));
+        AccidentRun.elapse(Duration.ofMillis(500 + random.nextInt(2000)));
+        kill(victim);
+        if (wholeShard) {
+            Stream.concat(Stream.of(primary), replicas.stream())
+                    .filter(node -> !node.getPod().equals(victim.getPod()))
+                    .forEach(this::kill);
+        }
+    }
+
+    private void replace(NodeStatus primary) {
+        String pod = primary.getPod();
+        switch (random.nextInt(4)) {
+            case 0 -> kill(primary);
+            case 1 -> {
+                log.accept("request a switchover from " + pod);
+                shop.annotate("redtier.io/failover", pod + "/" + Instant.now().getEpochSecond());
+            }
+            default -> {
+                log.accept("delete pod " + pod);
+                shop.client().pods().inNamespace(shop.namespace()).withName(pod).delete();
+            }
+        }
+    }
+
+    private Optional<NodeStatus> awaitSuccessor(List<NodeStatus> replicas) {
+        try {
+            return await().atMost(PROMOTION)
+                    .until(
+                            () -> replicas.stream()
+                                    .filter(node -> reports(node, "role:master"))
+                                    .findFirst(),
+                            Optional::isPresent);
+        } catch (ConditionTimeoutException e) {
+            log.accept("no replica was promoted");
+            return Optional.empty();
+        }
+    }
+
+    private void kill(NodeStatus node) {
+        log.accept("kill " + node.getPod() + (reports(node, REWRITING) ? " during its first rewrite" : ""));
+        try {
+            shop.kill(node.getPod());
+        } catch (IllegalArgumentException e) {
+            log.accept(node.getPod() + " does not run");
+        }
+    }
+
+    private boolean reports(NodeStatus node, String... fields) {
+        try (Jedis jedis = writers.connect(node.getIp())) {
+            return Stream.of(fields).allMatch(jedis.info()::contains);
+        } catch (JedisException e) {
+            return false;
+        }
+    }
+}
