@@ -211,7 +211,6 @@ final class ReplicaPlanner {
      */
     private Optional<Step> spareFor(TargetShards targetShards, Shard poor) {
         return spares(targetShards)
-                .filter(node -> shardOf(targetShards, node).isInSync(node))
                 .min(Comparator.comparingInt(node -> ReplicaAntiAffinity.cost(node, poor.members())
                         - ReplicaAntiAffinity.cost(
                                 node, shardOf(targetShards, node).membersBut(node))))
@@ -229,12 +228,11 @@ final class ReplicaPlanner {
                 .orElseThrow();
     }
 
-    /** Replicas that their shard can spare. */
+    /** Returns the replicas that their shard can spare, once they have finished their own sync and first rewrite. */
     private Stream<ShardNode> spares(TargetShards targetShards) {
         return targetShards.wanted().stream()
                 .filter(shard -> spec.remainingMembers(shard) > 1 + spec.replicas())
-                .flatMap(shard -> shard.replicas().stream()
-                        .filter(spec::keeps)
+                .flatMap(shard -> inSync(shard)
                         .filter(node -> inSync(shard)
                                         .filter(other -> !other.equals(node))
                                         .count()
