@@ -81,6 +81,10 @@ final class ApprovalRequests {
 
     /** Redis keeps the claim with the higher config epoch, and no command raises that epoch by more than one. */
     private static String rival(Slots slots, SlotOwnership ownership) {
+        if (ownership.unassigned().intersects(slots)) {
+            return "; this step can be undone, with the writes after it, if an unreachable Redis node owns these slots"
+                    + " and returns";
+        }
         boolean possible = ownership.ownedByAbsent().entrySet().stream()
                 .anyMatch(owner -> owner.getValue().intersects(slots) && ownership.hasAbsentReplica(owner.getKey()));
         return possible
