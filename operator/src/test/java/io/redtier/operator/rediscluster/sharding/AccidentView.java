@@ -125,16 +125,20 @@ final class AccidentView {
 
     ShardsView of(ModelCluster model) {
         return new ShardsView(model.view().nodes().stream()
-                .map(node -> node(node, model.servers.get(node.node().ordinal())))
+                .map(node -> node(node, model.servers.get(node.node().ordinal()), model.spec.persistent()))
                 .toList());
     }
 
-    private ShardNode node(ShardNode node, ModelServer server) {
+    private ShardNode node(ShardNode node, ModelServer server, boolean persistent) {
         if (server.side != 0) {
             return ShardNode.silent(
                     pod(node.node(), State.UNREACHABLE, Data.NONE, Optional.empty()),
                     new PodPlacement(
                             node.placement().machine(), "", node.placement().shardLabel()));
+        }
+        if (server.start != ModelServer.Start.NONE) {
+            State state = server.start == ModelServer.Start.LOADING ? State.LOADING : State.DOWN;
+            return ShardNode.silent(pod(node.node(), state, Data.NONE, Optional.empty()), node.placement());
         }
         if (!node.isUp()) {
             return node;
@@ -146,7 +150,10 @@ final class AccidentView {
                 new Position(stream.id, stream.previousId, stream.offset),
                 plain.keys(),
                 new Link(
-                        plain.primaryHost(), plain.linkUp(), false, plain.link().downMillis()),
+                        plain.primaryHost(),
+                        plain.linkUp(),
+                        server.incoming != null,
+                        plain.link().downMillis()),
                 plain.version(),
                 server.diskFull,
                 false,
@@ -159,7 +166,7 @@ final class AccidentView {
                 ? node.entries()
                 : node.entries().stream().map(AccidentView::recent).toList();
         return new ShardNode(
-                pod(node.node(), State.UP, data, issue),
+                pod(node.node(), State.UP, server.files.observed(data, persistent, server.diskFull), issue),
                 new PodPlacement(
                         node.placement().machine(), "", node.placement().shardLabel()),
                 node.id(),

@@ -40,6 +40,9 @@ final class AccidentWorld {
     final AccidentView view = new AccidentView();
     ModelCluster model;
 
+    /** Whether a sync, a rewrite or a start advanced when time last passed. */
+    boolean busy;
+
     private final RedisCluster cluster;
     private final Random random;
     private final WriteLedger ledger = new WriteLedger();
@@ -81,7 +84,8 @@ final class AccidentWorld {
                 + model.servers.stream()
                         .map(server -> server.ordinal + " " + server.id + " side " + server.side
                                 + (server.running ? "" : " stopped") + " epoch " + server.epoch + " " + server.slots
-                                + " " + server.primaryId + " keys " + server.keys())
+                                + " " + server.primaryId + " keys " + server.keys()
+                                + (server.files.isMarked() ? " marked" : ""))
                         .collect(Collectors.joining("\n"));
     }
 
@@ -124,7 +128,16 @@ final class AccidentWorld {
 
     void passTime() {
         ledger.notePrimaries(model);
-        act("time passes", model::settle);
+        act("time passes", () -> {
+            model.settle();
+            view.update(model);
+            busy = new ModelSyncs(model).advance();
+            if (new AccidentStarts(model).advance()) {
+                busy = true;
+                model.settle();
+            }
+        });
+        ledger.notePrimaries(model);
         view.timePassed(model);
         detectDiscards(view.of(model));
         for (Claim claim : claims) {
@@ -182,6 +195,24 @@ final class AccidentWorld {
             approved = Optional.of(request);
         }
         return !requests.isEmpty();
+    }
+
+    /** Approves the start of a primary with incomplete files, as its pod offers; returns whether there was one. */
+    boolean approveStart() {
+        Optional<ModelServer> waiting = model.servers.stream()
+                .filter(server -> server.start == ModelServer.Start.WAITING)
+                .findFirst();
+        waiting.ifPresent(server -> {
+            String others = model.servers.stream()
+                    .filter(other -> other != server)
+                    .map(other -> "shop-" + other.ordinal)
+                    .collect(Collectors.joining(", "));
+            String what = "start shop-" + server.ordinal + " and overwrite slots " + server.slots + " on " + others;
+            log.add("the user approves: " + what);
+            ledger.waive(model, ledger.waiver(what));
+            server.start = ModelServer.Start.LOADING;
+        });
+        return waiting.isPresent();
     }
 
     /** Returns what the last reconciliation found. */

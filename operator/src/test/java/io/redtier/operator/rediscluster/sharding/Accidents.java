@@ -22,7 +22,7 @@ final class Accidents {
     void next() {
         ModelServer pod = servers().get(random.nextInt(servers().size()));
         int node = random.nextInt(NODES);
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(world.model.isLarge() ? 23 : 20)) {
             case 0 -> world.fault("shop-" + pod.ordinal + " crashes", () -> crash(pod));
             case 1 -> world.fault("shop-" + pod.ordinal + " starts", () -> start(pod));
             case 2 -> world.fault("shop-" + pod.ordinal + " freezes", () -> pod.side = -1 - pod.ordinal);
@@ -60,6 +60,7 @@ final class Accidents {
                 world.note("disconnected replicas become too old for an election");
                 servers().stream().filter(server -> server.behind).forEach(server -> server.electable = false);
             }
+            case 20, 21, 22 -> crashInFirstRewrite(pod);
             default -> {
                 world.reconcile(false, Optional.empty());
                 if (world.approve() && random.nextInt(4) > 0) {
@@ -67,6 +68,37 @@ final class Accidents {
                 }
             }
         }
+    }
+
+    /** Replaces a primary while its replica writes its first append-only file after a full sync, and crashes that replica. */
+    private void crashInFirstRewrite(ModelServer replica) {
+        ModelServer primary = world.model.byId(replica.primaryId);
+        if (primary == null || !world.model.spec.persistent()) {
+            return;
+        }
+        restart(replica);
+        for (int periods = 0; periods < 4 && !replica.files.isRewriting(); periods++) {
+            world.passTime();
+            world.write();
+        }
+        if (random.nextBoolean()) {
+            world.reconcile(false, Optional.of(new FailoverRequest("shop-" + primary.ordinal)));
+            world.write();
+        }
+        restart(primary);
+        world.passTime();
+        world.write();
+        restart(replica);
+    }
+
+    private void restart(ModelServer server) {
+        if (!servers().contains(server)) {
+            return; // a scale-in has removed the pod
+        }
+        world.fault("shop-" + server.ordinal + " crashes and starts", () -> {
+            crash(server);
+            start(server);
+        });
     }
 
     /** Ends all faults. The Redis nodes have not exchanged any message afterwards. */
@@ -81,6 +113,7 @@ final class Accidents {
             int node = server.machine;
             world.model.restart(server.ordinal, false);
             world.view.started(server);
+            new AccidentStarts(world.model).begin(server);
             server.machine = world.model.spec.persistent() ? node : server.machine;
         }
     }
@@ -108,11 +141,12 @@ final class Accidents {
 
     /** The container restarts in the same pod. */
     private void start(ModelServer server) {
-        if (!server.running) {
+        if (!server.running && server.start == ModelServer.Start.NONE) {
             server.running = true;
             server.electable = false;
             server.claimWhatIsNotItsOwn();
             world.view.started(server);
+            new AccidentStarts(world.model).begin(server);
         }
     }
 

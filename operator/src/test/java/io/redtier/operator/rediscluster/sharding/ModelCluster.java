@@ -33,6 +33,9 @@ public final class ModelCluster {
     /** What every node says of its memory. */
     public NodeMemory memory = NodeMemory.NONE;
 
+    /** How long a first rewrite takes. With 0, syncs and loads take no time either. */
+    int rewritePeriods;
+
     final Map<Integer, String> labels = new HashMap<>();
     private int lastId;
     private int lastIp;
@@ -56,6 +59,7 @@ public final class ModelCluster {
         same.foreigners.addAll(foreigners);
         same.labels.putAll(labels);
         System.arraycopy(newest, 0, same.newest, 0, newest.length);
+        same.rewritePeriods = rewritePeriods;
         same.lastId = lastId;
         same.lastIp = lastIp;
         same.lastUid = lastUid;
@@ -74,6 +78,10 @@ public final class ModelCluster {
         servers.subList(pods, servers.size()).clear();
     }
 
+    boolean isLarge() {
+        return rewritePeriods > 0;
+    }
+
     private String newId() {
         return String.format(Locale.ROOT, "%08x", ++lastId * 2654435761L & 0xffffffffL);
     }
@@ -85,7 +93,7 @@ public final class ModelCluster {
     // What happens to pods
 
     public void stop(int i) {
-        servers.get(i).running = false;
+        servers.get(i).kill();
         servers.get(i).foreign = false;
         servers.get(i).uid = "";
         if (!spec.persistent()) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.operator.rediscluster.ModelFiles;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +12,13 @@ public final class ModelServer {
 
     /** What a server remembers of another: where it was, and its claim. */
     public record Row(String ip, long epoch, Slots slots, String primaryId) {}
+
+    /** What the container of a server that is not running yet is doing. */
+    enum Start {
+        NONE,
+        WAITING,
+        LOADING
+    }
 
     public final int ordinal;
     public String id;
@@ -49,6 +57,11 @@ public final class ModelServer {
     /** For each sample key the version that it holds; 0 for none. */
     public final int[] data = new int[ModelCluster.SAMPLES.length];
 
+    final ModelFiles<int[]> files = new ModelFiles<>();
+    Start start = Start.NONE;
+    /** The snapshot that a full sync is transferring, or null. */
+    int[] incoming;
+
     ModelServer(int ordinal) {
         this.ordinal = ordinal;
         this.machine = Math.floorMod(ordinal, 3);
@@ -67,6 +80,7 @@ public final class ModelServer {
      * gives it: what is done about keys that differ is seen where tests change them.
      */
     public void follow(ModelServer primary) {
+        incoming = null;
         key = primary.key;
         primaryId = primary.id;
         masterHost = primary.ip;
@@ -121,5 +135,14 @@ public final class ModelServer {
         importing.clear();
         table.clear();
         Arrays.fill(data, 0);
+        files.erase();
+    }
+
+    /** Kills the process, so that only the data in its files remains. */
+    void kill() {
+        running = false;
+        start = Start.NONE;
+        incoming = null;
+        files.crash().ifPresent(loaded -> System.arraycopy(loaded, 0, data, 0, data.length));
     }
 }

@@ -64,11 +64,14 @@ public final class ModelSteps {
                     node.isPrimary() || node.primaryId.equals(primary.id),
                     "nothing, but would elect it before it has the keys of its new shard",
                     step);
+            node.electable &= !node.isPrimary();
             node.follow(primary);
             // It hears of the slots of its primary long before it has all keys.
             node.table.put(primary.id, primary.row());
-            System.arraycopy(primary.data, 0, node.data, 0, node.data.length);
-            node.electable = true;
+            if (node.electable || !model.isLarge()) {
+                System.arraycopy(primary.data, 0, node.data, 0, node.data.length);
+                node.electable = true;
+            }
         } else if (step instanceof RenewKey renew) {
             server(renew.node()).renewKey();
         } else if (step instanceof ShareKey share) {
@@ -79,6 +82,7 @@ public final class ModelSteps {
             require(model.isInSync(replica, primary), "not in sync", step);
             replica.slots = primary.slots;
             primary.slots = Slots.NONE;
+            primary.electable |= model.isLarge(); // it needs no full sync
             replica.epoch = model.nextEpoch(replica);
             replica.primaryId = "";
             replica.masterHost = "";

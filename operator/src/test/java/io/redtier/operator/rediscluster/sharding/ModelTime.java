@@ -144,8 +144,11 @@ final class ModelTime {
                     Slots lost = loser.slots.without(loser.slots.without(winner.slots));
                     loser.slots = loser.slots.without(lost);
                     lost.stream().forEach(loser.migrating::remove);
+                    // A primary that loses its last slot keeps its keys until its full sync has finished.
+                    boolean awaitsSync = model.isLarge() && loser.slots.isEmpty();
+                    loser.electable &= !awaitsSync;
                     for (int s = 0; s < ModelCluster.SAMPLES.length; s++) {
-                        if (ModelCluster.contains(lost, ModelCluster.SAMPLES[s])) {
+                        if (!awaitsSync && ModelCluster.contains(lost, ModelCluster.SAMPLES[s])) {
                             loser.data[s] = 0;
                         }
                     }
@@ -189,18 +192,30 @@ final class ModelTime {
     private void replicate() {
         for (ModelServer replica : running()) {
             ModelServer primary = model.byId(replica.primaryId);
-            if (primary != null
-                    && primary.running
-                    && primary.side == replica.side
-                    && !replica.diskFull
-                    && replica.masterHost.equals(primary.ip)
-                    && primary.isPrimary()) {
-                replica.behind = false;
-                System.arraycopy(primary.data, 0, replica.data, 0, ModelCluster.SAMPLES.length);
-                replica.electable = true;
-                replica.epoch = primary.epoch;
+            if (canReplicate(replica, primary) && !new ModelSyncs(model).takesLong(replica, primary)) {
+                if (!replica.electable) {
+                    replica.files.erase();
+                }
+                catchUp(replica, primary);
             }
         }
+    }
+
+    static boolean canReplicate(ModelServer replica, ModelServer primary) {
+        return primary != null
+                && replica.running
+                && primary.running
+                && primary.side == replica.side
+                && !replica.diskFull
+                && replica.masterHost.equals(primary.ip)
+                && primary.isPrimary();
+    }
+
+    static void catchUp(ModelServer replica, ModelServer primary) {
+        replica.behind = false;
+        System.arraycopy(primary.data, 0, replica.data, 0, ModelCluster.SAMPLES.length);
+        replica.electable = true;
+        replica.epoch = primary.epoch;
     }
 
     /** The replicas of a primary that does not answer are elected if more than half of the owners can vote. */

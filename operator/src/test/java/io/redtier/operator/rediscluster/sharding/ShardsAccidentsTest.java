@@ -68,6 +68,8 @@ class ShardsAccidentsTest {
         recover(world);
         world.model.servers.forEach(
                 server -> server.machine = random.nextBoolean() ? server.machine : random.nextInt(3));
+        world.model.rewritePeriods = List.of(0, 0, 2, 4).get(random.nextInt(4));
+        world.note("a first rewrite takes " + world.model.rewritePeriods + " periods");
         for (int events = 2 + random.nextInt(14); events > 0; events--) {
             accidents.next();
             for (int moments = random.nextInt(6); moments > 0; moments--) {
@@ -112,7 +114,7 @@ class ShardsAccidentsTest {
         do {
             world.require(round++ < ROUNDS, "the operator does not finish");
             world.passTime();
-        } while (world.reconcile(false, Optional.empty()) || world.approve());
+        } while (world.reconcile(false, Optional.empty()) || world.busy || world.approve() || world.approveStart());
         ClusterObservation end = world.status();
         world.require(
                 world.state(end).isHealthy(),
