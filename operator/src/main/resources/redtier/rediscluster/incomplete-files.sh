@@ -86,6 +86,26 @@ announce_incomplete_files() {
   conf="$run/$incomplete/${conf##*/}"
 }
 
+# last_written TYPES: prints the latest modification time of the files that list_aof finds, or 0.
+last_written() {
+  list_aof "$1"
+  { echo 0 && for part in $parts; do stat -c %Y "$aof/$part"; done; } | sort -n | tail -n 1
+}
+
+# Sets $aof_times. It must run before a repair changes the times.
+read_aof_times() {
+  aof_times=
+  if aof_leads; then aof_times="aof-times-$(last_written i)-$(last_written bi)"; fi
+}
+
+# Adds $aof_times to the path of a configuration file in $run, so that the operator notices writes after those of the last primary.
+announce_aof_times() {
+  [ -n "$aof_times" ] || return 0
+  rm -f "$run"/aof-times-*
+  ln -s . "$run/$aof_times"
+  conf="${conf%/*}/$aof_times/${conf##*/}"
+}
+
 # has_current_data STATE: whether Redis serves as a primary, or has copied a primary. STATE is the probe's reply from Redis.
 has_current_data() {
   field loading "$1"

@@ -71,6 +71,7 @@ fi
 served=$FORMED
 require_modules
 open_volume
+read_aof_times
 require_known_commands
 find_damage
 follow=""
@@ -110,4 +111,5 @@ if [ "$restored" = yes ]; then leave_backup & fi
 start_fence || true
 : > "$run/certificate" # see probe.sh
 announce_incomplete_files
+announce_aof_times
 exec redis-server "$conf"

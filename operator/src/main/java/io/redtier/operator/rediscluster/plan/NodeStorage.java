@@ -6,7 +6,29 @@ package io.redtier.operator.rediscluster.plan;
  * @param appendOnly whether Redis writes an append-only file, which does not record the replication history
  * @param writeFailed whether the last attempt to write to the volume has failed, or may have damaged the files
  */
-public record NodeStorage(boolean appendOnly, boolean writeFailed, FileState files, Transfer transfer) {
+public record NodeStorage(
+        boolean appendOnly, boolean writeFailed, FileState files, Transfer transfer, AofTimes loaded) {
+    /**
+     * The modification times of the append-only file that Redis has loaded, in epoch seconds by the volume's clock.
+     *
+     * @param appended of the last incremental file that is not empty; 0 if there is none
+     * @param written of the newest base or incremental file; 0 if unknown
+     */
+    public record AofTimes(long appended, long written) {
+        public static final AofTimes UNKNOWN = new AofTimes(0, 0);
+
+        /** Allows for replication lag and for clocks that differ. */
+        private static final long TOLERANCE_SECONDS = 10;
+
+        /** Ignores this copy's base file, because a sync or a rewrite creates one even if no client writes. */
+        public boolean wasAppendedAfter(AofTimes other) {
+            return other.written > 0 && appended > other.written + TOLERANCE_SECONDS;
+        }
+    }
+
+    public NodeStorage(boolean appendOnly, boolean writeFailed, FileState files, Transfer transfer) {
+        this(appendOnly, writeFailed, files, transfer, AofTimes.UNKNOWN);
+    }
 
     /** Whether the append-only file holds the data of the Redis node. */
     public enum FileState {
@@ -29,15 +51,19 @@ public record NodeStorage(boolean appendOnly, boolean writeFailed, FileState fil
     }
 
     public NodeStorage with(FileState state) {
-        return new NodeStorage(appendOnly, writeFailed, state, transfer);
+        return new NodeStorage(appendOnly, writeFailed, state, transfer, loaded);
     }
 
     public NodeStorage with(Transfer current) {
-        return new NodeStorage(appendOnly, writeFailed, files, current);
+        return new NodeStorage(appendOnly, writeFailed, files, current, loaded);
+    }
+
+    public NodeStorage with(AofTimes times) {
+        return new NodeStorage(appendOnly, writeFailed, files, transfer, times);
     }
 
     public NodeStorage withWriteFailure() {
-        return new NodeStorage(appendOnly, true, files, transfer);
+        return new NodeStorage(appendOnly, true, files, transfer, loaded);
     }
 
     /** Returns whether a restart would lose data, and waiting does not change that. */

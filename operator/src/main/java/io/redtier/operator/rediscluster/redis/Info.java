@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.autoscaling.NodeLoad;
 import io.redtier.operator.rediscluster.plan.NodeStorage;
+import io.redtier.operator.rediscluster.plan.NodeStorage.AofTimes;
 import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Link;
@@ -13,6 +14,8 @@ import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.Resp;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Derives the values that the planners use from the INFO reply of a pod. Immutable. */
@@ -33,6 +36,8 @@ public record Info(InfoReply reply) {
     public static final String PARKING_HOST = "127.0.0.1";
 
     public static final String PARKING_PORT = "1";
+
+    private static final Pattern AOF_TIMES = Pattern.compile("/aof-times-([0-9]{1,18})-([0-9]{1,18})/");
 
     /** @param reply a string, or its bytes */
     public static Info parse(Object reply) {
@@ -128,16 +133,26 @@ public record Info(InfoReply reply) {
         boolean appendOnly = reply.isSet("aof_enabled");
         boolean writeFailed = text(appendOnly ? "aof_last_write_status" : "rdb_last_bgsave_status")
                 .equals("err");
-        return new NodeStorage(appendOnly, writeFailed, loadedFiles(), Transfer.NONE);
+        return hasOnlyLoadedData()
+                ? new NodeStorage(appendOnly, writeFailed, loadedFiles(), Transfer.NONE, loadedTimes())
+                : new NodeStorage(appendOnly, writeFailed, FileState.CURRENT, Transfer.NONE);
     }
 
-    /** Reads the marker of {@code incomplete-files.sh}, which applies until Redis has copied a primary or has become one. */
+    /** What {@code incomplete-files.sh} announces applies until Redis has copied a primary or has become one. */
+    private boolean hasOnlyLoadedData() {
+        return !reply.isPrimary()
+                && !reply.isSet("repl_backlog_active")
+                && withoutZeros(text("master_replid2")).isEmpty();
+    }
+
+    private AofTimes loadedTimes() {
+        Matcher times = AOF_TIMES.matcher(text("config_file"));
+        return times.find()
+                ? new AofTimes(Long.parseLong(times.group(1)), Long.parseLong(times.group(2)))
+                : AofTimes.UNKNOWN;
+    }
+
     private FileState loadedFiles() {
-        if (reply.isPrimary()
-                || reply.isSet("repl_backlog_active")
-                || !withoutZeros(text("master_replid2")).isEmpty()) {
-            return FileState.CURRENT;
-        }
         if (text("config_file").contains("/incomplete-after-sync/")) {
             return FileState.LOADED_FROM_SYNC;
         }

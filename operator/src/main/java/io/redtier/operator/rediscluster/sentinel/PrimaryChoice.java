@@ -130,7 +130,7 @@ final class PrimaryChoice {
         if (unordered.isPresent()) {
             return settle(
                     unordered.get(),
-                    "the last primary has lost writes or is unknown, and any of these copies may be the latest: ");
+                    "the last primary may lack writes or is unknown, and any of these copies may be the latest: ");
         }
         List<NodeView> leaders = Optional.of(lastLeaders(newest))
                 .filter(found -> !found.isEmpty())

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import io.redtier.operator.rediscluster.plan.NodeStorage.AofTimes;
 import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
@@ -26,7 +27,8 @@ record UnorderedCopies(ClusterView view, List<NodeView> copies, List<NodeView> l
         }
         boolean unknown = lastPrimaries.isEmpty()
                 ? view.wasFormed() && haveLostTheirHistories()
-                : lastPrimaries.stream().anyMatch(this::hasLoadedOldSnapshot);
+                : lastPrimaries.stream().anyMatch(this::hasLoadedOldSnapshot)
+                        || lastPrimaries.stream().allMatch(this::mayHaveLoadedOldAof);
         return unknown ? Optional.of(copies) : Optional.empty();
     }
 
@@ -60,6 +62,14 @@ record UnorderedCopies(ClusterView view, List<NodeView> copies, List<NodeView> l
                 && last.data().offset() > 0
                 && copies.stream()
                         .anyMatch(other -> other.data().offset() > last.data().offset() && !view.wasOverruled(other));
+    }
+
+    /** A later write suggests an unobserved failover. It proves none, because a replica that hung writes old data late. */
+    private boolean mayHaveLoadedOldAof(NodeView last) {
+        AofTimes times = last.data().storage().loaded();
+        return copies.stream()
+                .filter(other -> !view.wasOverruled(other))
+                .anyMatch(other -> other.data().storage().loaded().wasAppendedAfter(times));
     }
 
     private static long histories(List<NodeView> nodes) {

@@ -134,6 +134,47 @@ class IncompleteFilesIT {
         assertThat(volume.resolve("appendonlydir/temp-appendonly.aof.incr")).doesNotExist();
     }
 
+    @Test
+    void writesAfterAnUnobservedFailoverNeedAnApproval() throws IOException {
+        pair.on(PRIMARY, jedis -> jedis.set(KEY, "before the failover"));
+        pair.crash(PRIMARY);
+        backdateAof(PRIMARY);
+        pair.on(REPLICA, Jedis::replicaofNoOne);
+        pair.on(REPLICA, jedis -> jedis.set(KEY, "after the failover"));
+
+        Plan plan = planAfterOutage();
+
+        assertThat(plan.primary()).isEmpty();
+        assertThat(plan.problems().get(0).approvals()).hasSize(2);
+    }
+
+    @Test
+    void anOutageNeedsNoApprovalAfterWritesOrAfterAnIdleSync() throws IOException {
+        pair.on(PRIMARY, jedis -> jedis.set(KEY, "current"));
+        until("the replica has written the key", () -> pair.pods.volumeHolds(REPLICA, "current"));
+        assertThat(planAfterOutage().primary().map(NodeView::pod)).contains(PRIMARY);
+
+        backdateAof(PRIMARY);
+        pair.on(PRIMARY, Jedis::replicaofNoOne);
+        pair.attach();
+        pair.on(PRIMARY, jedis -> jedis.publish("__sentinel__:hello", "replicated, but not stored"));
+        assertThat(planAfterOutage().primary().map(NodeView::pod)).contains(PRIMARY);
+    }
+
+    private void backdateAof(String pod) throws IOException {
+        Path aof = pair.pods.volume(pod).resolve("appendonlydir");
+        for (String name : files(aof)) {
+            Files.setLastModifiedTime(
+                    aof.resolve(name), FileTime.from(Instant.now().minusSeconds(70)));
+        }
+    }
+
+    private Plan planAfterOutage() {
+        pair.crash(PRIMARY);
+        pair.crash(REPLICA);
+        return plan(PRIMARY);
+    }
+
     private Plan plan(String lastPrimary) {
         return Planner.plan(pair.observe(lastPrimary), ClusterSpec.topology(pair.cluster));
     }

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.operator.rediscluster.plan.NodeStorage;
+import io.redtier.operator.rediscluster.plan.NodeStorage.AofTimes;
 import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -53,6 +54,25 @@ class UnorderedCopiesTest {
                 .isEqualTo(ASKS);
         assertThat(choice(Views.parked(0, "after", 5000, 10), Views.parked(1, "before", 100, 10)))
                 .isEqualTo("shop-0");
+    }
+
+    @Test
+    void aLaterWriteOnAnotherCopyNeedsAnApproval() {
+        assertThat(choice(written(0, 100, 100), written(1, 111, 111))).isEqualTo(ASKS);
+        assertThat(choice(written(0, 100, 100), written(1, 110, 110))).isEqualTo("shop-0");
+    }
+
+    @Test
+    void rewritesAndUnknownTimesNeedNoApproval() {
+        assertThat(choice(written(0, 100, 100), written(1, 0, 900))).isEqualTo("shop-0");
+        assertThat(choice(written(0, 0, 900), written(1, 100, 100))).isEqualTo("shop-0");
+        assertThat(choice(loaded(0, FileState.CURRENT, 10), written(1, 900, 900)))
+                .isEqualTo("shop-0");
+    }
+
+    private static NodeView written(int ordinal, long appended, long written) {
+        NodeView node = loaded(ordinal, FileState.CURRENT, 10);
+        return node.with(node.data().storage().with(new AofTimes(appended, written)));
     }
 
     private static NodeView loaded(int ordinal, FileState files, long keys) {

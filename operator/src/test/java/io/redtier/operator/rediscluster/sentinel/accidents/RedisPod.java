@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.sentinel.accidents;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.ModelFiles;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
+import io.redtier.operator.rediscluster.plan.NodeStorage.AofTimes;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.Link;
@@ -12,6 +13,7 @@ import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** A Redis node of the model. Each write has a number. Mutable. */
 final class RedisPod extends Pod {
@@ -86,9 +88,13 @@ final class RedisPod extends Pod {
     /** The number of the latest approved election that the node's data descends from. */
     int era;
 
-    RedisPod(int ordinal, Machine machine, boolean persistent) {
+    private final LongSupplier epochSeconds;
+    private AofTimes fileTimes = AofTimes.UNKNOWN;
+
+    RedisPod(int ordinal, Machine machine, boolean persistent, LongSupplier epochSeconds) {
         super("shop-" + ordinal, ordinal, machine);
         this.persistent = persistent;
+        this.epochSeconds = epochSeconds;
     }
 
     boolean isPrimary() {
@@ -191,6 +197,7 @@ final class RedisPod extends Pod {
         memory.or(snapshot.data());
         if (persistent) {
             files.synced((BitSet) disk.clone(), snapshot.data(), rewriteTicks);
+            fileTimes = new AofTimes(0, epochSeconds.getAsLong());
             store(memory);
         }
     }
@@ -223,6 +230,9 @@ final class RedisPod extends Pod {
 
     void sync() {
         if (persistent && running && !diskFull && !flushed && !files.isRewriting()) {
+            if (!disk.equals(memory)) {
+                fileTimes = new AofTimes(epochSeconds.getAsLong(), epochSeconds.getAsLong());
+            }
             store(memory);
         }
     }
@@ -245,6 +255,9 @@ final class RedisPod extends Pod {
                         .filter(any -> lacksReplicas))
                 .filter(any -> state == State.UP);
         Data data = state == State.UP ? files.observed(data(), persistent, diskFull) : Data.NONE;
+        if (state == State.UP && !isPrimary() && history.equals(runId) && !disk.isEmpty()) {
+            data = data.with(data.storage().with(fileTimes));
+        }
         return new NodeView(name, uid, ip, state, terminating, label, data, issue);
     }
 

@@ -55,7 +55,8 @@ final class Tier {
         this.size = size;
         this.settings = settings;
         for (int i = 0; i < (settings == null ? 1 : MOST_PODS); i++) {
-            nodes.add(new RedisPod(i, machines.get(i % count), persistent));
+            nodes.add(new RedisPod(
+                    i, machines.get(i % count), persistent, () -> timeOf(now).getEpochSecond()));
         }
         boolean even = random.nextBoolean();
         for (int i = 0; settings != null && i < 3; i++) {
