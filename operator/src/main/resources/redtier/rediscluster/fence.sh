@@ -54,13 +54,13 @@ await_loss_of_replicas() {
   while read_situation && [ "$situation" != alone ]; do :; done <"$run/fence.pipe"
 }
 
-# Prints the opinion of the sentinel $1: confirms, replaced, promoting, answers, or nothing if it cannot be reached.
+# Prints the opinion of the sentinel $1: confirms:$1, replaced, promoting, answers, or nothing if it cannot be reached.
 ask_sentinel() {
-  reply probe "$1" 26379 SENTINEL MASTER "$primary_name" 2>&1 | awk -v self="$POD_IP" '
+  reply probe "$1" 26379 SENTINEL MASTER "$primary_name" 2>&1 | awk -v self="$POD_IP" -v name="$1" '
     /^(ERR|NOAUTH|NOPERM)/ { opinion = "answers" }
     NR % 2 == 0 && key == "ip" { ip = $0 }
     NR % 2 == 0 && key == "flags" {
-      opinion = ip != self ? "replaced" : $0 == "master" ? "confirms" : $0 ~ /failover_in_progress/ ? "promoting" : "answers"
+      opinion = ip != self ? "replaced" : $0 == "master" ? "confirms:" name : $0 ~ /failover_in_progress/ ? "promoting" : "answers"
     }
     { key = $0 }
     END { print opinion }'
@@ -72,7 +72,7 @@ ask_sentinels() {
   for opinion in $(for sentinel in $SENTINELS; do ask_sentinel "$sentinel" & done); do
     [ "$opinion" = replaced ] || answering=$((answering + 1))
     case $opinion in
-      confirms) confirming=$((confirming + 1)) ;;
+      confirms:*) confirming=$((confirming + 1)) supporter=${opinion#*:} ;;
       replaced | promoting) objecting=$((objecting + 1)) ;;
     esac
   done
@@ -87,6 +87,33 @@ reaches_operator() {
   admin CLIENT LIST TYPE normal | awk -v limit="$operator_silence_seconds" '
     / name=redtier-operator / { for (i = 1; i <= NF; i++) if ($i ~ /^idle=/ && substr($i, 6) + 0 < limit + 0) found = 1 }
     END { exit !found }'
+}
+
+is_named_by_minority() {
+  [ "$confirmed" = no ] && [ "$confirming" -gt 0 ] && [ "$objecting" = 0 ]
+}
+
+# Whether the sentinel $supporter knows a Redis node whose history branched off from this one's in a promotion.
+finds_later_history() {
+  field master_replid "$(cli "$POD_IP" 6379 INFO replication)"
+  [ -n "$value" ] || return 1
+  for peer in $(cli "$supporter" 26379 SENTINEL REPLICAS "$primary_name" | awk '
+    key == "ip" { ip = $0 }
+    key == "flags" && !/s_down|disconnected/ { print ip }
+    { key = $0 }'); do
+    cli "$peer" 6379 INFO replication &
+  done | grep -q "^master_replid2:$value"
+}
+
+# If the sentinels that replaced this primary are lost, one that missed the failover would make the other Redis nodes copy it. Sentinels
+# do that only while it reports the primary role. They are asked again because the partition may have just ended.
+park_if_replaced() {
+  is_named_by_minority && ! reaches_operator && finds_later_history || return 0
+  ask_sentinels
+  is_named_by_minority || return 0
+  log "parks this primary: it was replaced in a failover that no reachable sentinel remembers"
+  admin CONFIG SET replica-priority 0 >/dev/null
+  admin REPLICAOF 127.0.0.1 1 >/dev/null
 }
 
 # read_directive NAME: sets $value, and fails if Redis does not report a number.
@@ -146,6 +173,7 @@ REPLY
       ask_sentinels
       if [ "$confirmed" = yes ]; then confirmations=$((confirmations + 1)) pause=2; else confirmations=0; fi
       [ "$confirmations" -lt 2 ] || lift_fence "the sentinels confirm it as the primary"
+      park_if_replaced
     fi
   done
 }

@@ -153,6 +153,37 @@ class IsolatedPrimaryIT {
         assertThat(acceptsWrites()).isTrue();
     }
 
+    @Test
+    @Slow
+    void aSentinelThatMissedTheFailoverCannotMakeTheSuccessorCopyTheFencedPrimary() throws IOException {
+        start();
+        mustAcceptWrites();
+        signal(List.of(replica), "STOP");
+        MAJORITY.forEach(shop.pods::kill);
+        await("the fence").atMost(PATIENCE).until(() -> !acceptsWrites());
+        signal(List.of(replica), "CONT");
+        await("its own replica is no successor")
+                .during(Duration.ofSeconds(4))
+                .atMost(PATIENCE)
+                .until(this::mustRejectWrites);
+
+        try (Jedis successor = shop.open(replica)) {
+            successor.replicaofNoOne();
+            successor.set("key", "after the failover");
+        }
+
+        await("the successor keeps its writes")
+                .during(PATIENCE)
+                .atMost(PATIENCE.plus(LONG))
+                .untilAsserted(() -> {
+                    try (Jedis successor = shop.open(replica)) {
+                        assertThat(successor.get("key")).isEqualTo("after the failover");
+                    }
+                });
+        MAJORITY.forEach(shop.pods::start);
+        assertThat(shop.untilHealthy()).isEqualTo(replica);
+    }
+
     private void signal(List<String> pods, String signal) {
         pods.forEach(pod -> shop.pods.signal(pod, signal));
     }

@@ -69,11 +69,22 @@ final class PodScripts {
                             naming.stream().filter(one -> one.downTicks() == 0).count());
             confirmations = confirmed ? confirmations + 1 : 0;
             node.required -= !node.isPrimary() || confirmations >= 2 ? FENCE : 0;
+            boolean onlyMinority =
+                    !naming.isEmpty() && naming.size() == answering.size() && !tier.isMajority(naming.size());
+            if (node.isPrimary() && onlyMinority && !tier.reachesOperator(node) && findsLaterHistory(naming)) {
+                tier.log(node.name + " finds a later history, and parks itself");
+                barring = true;
+                node.park();
+            }
         } else {
             boolean alone = node.isPrimary() && tier.replicasOf(node).isEmpty();
             isolated = alone && !tier.isMajority(naming.size()) ? isolated + 1 : 0;
             node.required += isolated >= FENCE_AFTER && !tier.reachesOperator(node) ? FENCE : 0;
         }
+    }
+
+    private boolean findsLaterHistory(List<SentinelPod> sentinels) {
+        return sentinels.stream().flatMap(SentinelPod::known).anyMatch(other -> other.previous.equals(node.history));
     }
 
     private void checkReplica(Tier tier, List<SentinelPod> answering) {

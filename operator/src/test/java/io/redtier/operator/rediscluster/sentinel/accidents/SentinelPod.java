@@ -190,7 +190,7 @@ final class SentinelPod extends Pod {
                 .filter(node -> node.isPrimary() || node.unlinked <= downTicks() + 10 * DOWN_AFTER);
     }
 
-    private Stream<RedisPod> known() {
+    Stream<RedisPod> known() {
         return replicas.stream()
                 .map(tier::at)
                 .filter(Objects::nonNull)
