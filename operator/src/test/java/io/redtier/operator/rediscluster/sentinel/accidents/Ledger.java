@@ -35,6 +35,12 @@ final class Ledger {
     /** Acknowledged after an approved election, which no earlier primary may undo. */
     private final BitSet afterApproval = new BitSet();
 
+    /** Made by a primary that was cut off together with a replica, from most sentinels and from the operator. */
+    private final BitSet cutOffWithReplica = new BitSet();
+
+    /** Made by another primary while such a partition lasted. */
+    private final BitSet acrossPartition = new BitSet();
+
     private final Map<String, Integer> eraByAddress = new HashMap<>();
     /** The histories whose primary the running operator has observed. */
     private final Set<String> observed = new HashSet<>();
@@ -66,7 +72,32 @@ final class Ledger {
         excepted.set(write, primary.era < eras || minority && unfenced);
         promised.set(write, all || planned);
         confirmed.set(write, replicas > 0 && primary == latestPrimary && !excepted.get(write));
+        cutOffWithReplica.set(write, isCutOffWithReplica(primary));
+        acrossPartition.set(
+                write, tier.nodes.stream().anyMatch(other -> !primary.reaches(other) && isCutOffWithReplica(other)));
         return write;
+    }
+
+    private boolean isCutOffWithReplica(RedisPod node) {
+        return node.isPrimary()
+                && !tier.reachesOperator(node)
+                && tier.isMajority(tier.sentinels.stream()
+                        .filter(one -> one.machine.side != node.machine.side)
+                        .count())
+                && !tier.replicasOf(node).isEmpty();
+    }
+
+    /**
+     * The third partition in docs/resilience.md "can lose writes for as long as it lasts". Sentinels compare only offsets, so they
+     * can promote the replica that was cut off, which loses the writes of the other side.
+     */
+    void promotedBySentinels(RedisPod node) {
+        if (!node.memory.isEmpty() && cutOffWithReplica.get(node.memory.length() - 1)) {
+            BitSet lost = (BitSet) acrossPartition.clone();
+            lost.andNot(node.memory);
+            excepted.or(lost);
+            confirmed.andNot(lost);
+        }
     }
 
     /** The operator cannot tell that a node was overwritten if the node is promoted before it is observed again. */

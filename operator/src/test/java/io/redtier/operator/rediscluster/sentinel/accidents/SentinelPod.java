@@ -206,6 +206,7 @@ final class SentinelPod extends Pod {
         }
         node.promote(tier.newId());
         node.era = Math.max(node.era, era);
+        tier.ledger.promotedBySentinels(node);
         tier.ledger.leads(node);
         known().filter(other -> other != node).forEach(other -> order(other, node.ip));
         switchTo(node.ip, currentEpoch);
