@@ -92,7 +92,7 @@ final class AccidentWorld {
     /** Applies a fault. What it destroys has no surviving copy. */
     void fault(String what, Runnable fault) {
         log.add(what);
-        fault.run();
+        ledger.applyFault(model, fault);
         ledger.removeLost(model.servers);
         claims.clear();
         view.failed();
@@ -108,7 +108,7 @@ final class AccidentWorld {
             require(!write.promised, write + " was confirmed by all replicas, and is lost");
             boolean inSight = model.servers.stream()
                     .anyMatch(server -> server.side == 0 && write.pod.equals("shop-" + server.ordinal));
-            if (inSight && seenHistories.contains(write.replicationId)) {
+            if (inSight && !write.lostInCrash && seenHistories.contains(write.replicationId)) {
                 discarded.add(write);
             }
         }

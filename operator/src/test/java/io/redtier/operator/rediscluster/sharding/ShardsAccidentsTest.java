@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * <ul>
  *   <li>While a copy survives, a write that all replicas confirmed is lost only if an approval said so.
  *   <li>An approval or an Event reports every discarded history, if the operator has seen that history on a primary and
- *       can reach the pod when the history is discarded.
+ *       can reach the pod when the history is discarded. Writes that a primary lost in a crash need no Event.
  *   <li>An approved claim on slots is final, unless the approval warned that it may not be.
  *   <li>The RedisCluster becomes healthy, at the latest after the approvals that its status offers.
  *   <li>The RedisCluster is not Ready while writes fail on the side of the operator.

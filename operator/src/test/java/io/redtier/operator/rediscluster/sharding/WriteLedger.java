@@ -31,6 +31,12 @@ final class WriteLedger {
         /** Whether an approval or an Event has told the user of its loss. */
         boolean reported;
 
+        /**
+         * Whether its primary lost it in a crash, and no primary has held it since. According to docs/resilience.md, no Event
+         * reports that "the last writes of a primary that crashed are lost".
+         */
+        boolean lostInCrash;
+
         private Write(int version, int sample, int parent, String pod, String replicationId) {
             this.replicationId = replicationId;
             this.pod = pod;
@@ -128,13 +134,32 @@ final class WriteLedger {
         }
     }
 
+    /** Applies a fault, and marks the writes that it leaves only on replicas. */
+    void applyFault(ModelCluster model, Runnable fault) {
+        List<Write> held = surviving.stream()
+                .filter(write -> !write.promised && isOnPrimary(model, write))
+                .toList();
+        fault.run();
+        held.forEach(write -> write.lostInCrash = !isOnPrimary(model, write));
+    }
+
+    /** Includes former primaries, whose discards the operator must report. */
+    private boolean isOnPrimary(ModelCluster model, Write write) {
+        return model.servers.stream()
+                .anyMatch(server -> holds(server, write)
+                        && (server.isPrimary() || write.primaries.contains("shop-" + server.ordinal)));
+    }
+
     void notePrimaries(ModelCluster model) {
         for (ModelServer server : model.servers) {
             if (server.isPrimary()) {
                 String pod = "shop-" + server.ordinal;
                 surviving.stream()
                         .filter(write -> !write.promised && holds(server, write))
-                        .forEach(write -> write.primaries.add(pod));
+                        .forEach(write -> {
+                            write.primaries.add(pod);
+                            write.lostInCrash = false;
+                        });
             }
         }
     }
