@@ -81,6 +81,20 @@ class ObservedStorageIT {
     }
 
     @Test
+    void aFileThatWasTurnedOffAndOnBetweenTwoObservationsIsNotReliedOn() {
+        try (Jedis primary = pair.open(PRIMARY)) {
+            primary.set(KEY, "value");
+            FullSyncs.stallForks(primary);
+            assertThat(pair.node(PRIMARY).hasCurrentFiles()).isTrue();
+            for (int toggles = 0; toggles < 2; toggles++) {
+                primary.configSet("appendonly", "no");
+                primary.configSet("appendonly", "yes");
+                assertThat(pair.node(PRIMARY).isWritingFiles()).isTrue();
+            }
+        }
+    }
+
+    @Test
     void aFailedRewriteIsReportedWhileWritesSucceedAndIsRetried() {
         try (Jedis primary = pair.open(PRIMARY)) {
             primary.set(KEY, "value");
