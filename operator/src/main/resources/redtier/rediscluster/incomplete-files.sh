@@ -10,6 +10,8 @@
 manifest="$aof/appendonly.aof.manifest"
 # Holds the writes since the start of the first rewrite. It cannot be replayed, because a failed rewrite leaves a gap before it.
 pending_writes="$aof/temp-appendonly.aof.incr"
+# Exists if Redis was a primary meanwhile, so that no other Redis node may have those writes.
+pending_as_primary="$data/incomplete-as-primary"
 
 # list_aof TYPES: sets $parts to the names of the base file (b) and the incremental files (i) that are not empty.
 list_aof() {
@@ -54,7 +56,9 @@ write_marker() {
 
 remove_markers() {
   incomplete=
-  for marker in "$data/incomplete-outdated" "$data/incomplete-after-sync"; do [ ! -e "$marker" ] || rm -f "$marker"; done
+  for marker in "$data/incomplete-outdated" "$data/incomplete-after-sync" "$pending_as_primary"; do
+    [ ! -e "$marker" ] || rm -f "$marker"
+  done
 }
 
 is_aof_superseded() {
@@ -65,6 +69,11 @@ is_aof_superseded() {
 set_aside_superseded_files() {
   aside="$data/superseded-$(date +%s)-"
   if is_after_aof "$pending_writes"; then write_marker; else read_marker || true; fi
+  if [ -n "$incomplete" ] && [ -e "$pending_as_primary" ] && [ -s "$pending_writes" ]; then
+    own_writes="$data/earlier-$(date +%s)-${pending_writes##*/}"
+    log "Redis cannot load the writes that it accepted as a primary during its rewrite; their commands are kept in $own_writes"
+    mv "$pending_writes" "$own_writes"
+  fi
   if [ -z "$incomplete" ]; then
     rm -f "$pending_writes"
   elif [ -s "$manifest" ] && has_newer_snapshot; then
@@ -128,4 +137,5 @@ update_marker() {
     *aof_rewrite_in_progress:0*aof_rewrite_scheduled:0*) if has_current_data "$1"; then remove_markers; fi ;;
     *aof_enabled:1*) if is_after_aof "$pending_writes"; then write_marker; else read_marker || true; fi ;;
   esac
+  case $incomplete:$1 in incomplete-*role:master*) [ -e "$pending_as_primary" ] || touch "$pending_as_primary" ;; esac
 }
