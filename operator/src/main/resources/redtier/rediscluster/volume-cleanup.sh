@@ -25,19 +25,28 @@ remove_sync_snapshot() {
   if head -c 256 "$snapshot" | tr -c '[:print:]' '\n' | grep -q '^repl-id'; then rm -f "$snapshot"; else touch "$run/snapshot-kept"; fi
 }
 
-# The first rewrite needs room in addition to the sync's snapshot and to the old append-only file, which can be twice as large.
-# Redis has loaded the snapshot, and would delete the old file after the rewrite. If the room is lacking, that file goes first.
-make_room_for_rewrite() {
-  list_aof bi
-  [ -n "$parts" ] && [ -e "$data/incomplete-after-sync" ] && has_newer_snapshot || return 0
+# Whether the volume has no room for another file of the snapshot's size, with a margin for the writes meanwhile.
+lacks_room() {
   room=$(df -Pk "$data" | awk 'NR == 2 { print $4 }')
   for size in $(stat -c %s "$data"/temp-rewriteaof-*.aof 2>/dev/null); do room=$((room + size / 1024)); done
-  [ $((room * 1024)) -lt $(($(stat -c %s "$snapshot") * 3 / 2)) ] || return 0
+  [ $((room * 1024)) -lt $(($(stat -c %s "$snapshot") * 3 / 2)) ]
+}
+
+# The first rewrite, or a further sync, needs room in addition to the sync's snapshot and to the old append-only file, which can be
+# twice as large. Redis has loaded the snapshot, and would delete the old file after the rewrite. Without room, that file goes first.
+make_room_for_rewrite() {
+  list_aof bi
+  [ -n "$parts" ] && [ -e "$data/incomplete-after-sync" ] && has_newer_snapshot && lacks_room || return 0
   list_aof bi
   # The rewrite may finish at any moment, and its files are newer than the snapshot.
   for part in $parts; do
     if [ "$snapshot" -nt "$aof/$part" ]; then rm -f "$aof/$part"; fi
   done
+}
+
+# The running sync will replace a snapshot that is not in use.
+make_room_for_sync() {
+  if [ -s "$snapshot" ] && wants_aof && lacks_room; then rm -f "$snapshot"; fi
 }
 
 # release_superseded_files STATE: a primary keeps them for an administrator. A replica needs their room to copy its primary.
@@ -54,11 +63,12 @@ release_superseded_files() {
 # clean_volume STATE: expects that update_marker has seen the same STATE.
 clean_volume() {
   release_superseded_files "$1"
-  has_current_data "$1" || return 0
-  if [ -n "$incomplete" ]; then
-    make_room_for_rewrite
-    return 0
-  fi
+  # Redis turns the append-only file on again when it has loaded the snapshot of a sync.
+  case $incomplete:$1 in
+    incomplete-*aof_enabled:1*) make_room_for_rewrite ;;
+    :*master_sync_in_progress:1*aof_enabled:1*) make_room_for_sync ;;
+  esac
+  [ -z "$incomplete" ] && has_current_data "$1" || return 0
   case $1 in *aof_enabled:1*) remove_sync_snapshot ;; esac
   case $1 in *rdb_bgsave_in_progress:0*aof_rewrite_in_progress:0*) remove_abandoned_files ;; esac
 }

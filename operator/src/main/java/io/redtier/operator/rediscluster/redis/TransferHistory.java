@@ -31,9 +31,9 @@ record TransferHistory(
     private static final int SYNCS_OF_A_LOOP = 3;
 
     private static final String LOOP =
-            "starts one full sync after another. Its primary probably drops it because the writes"
-                    + " during a sync exceed the replicas' output buffer; the logs of both pods name the cause. Raise the memory"
-                    + " limit, or the limit for replicas in spec.config.client-output-buffer-limit, or reduce the writes";
+            "starts one full sync after another. Usually the writes during a sync exceed the primary's"
+                    + " output buffer for replicas, or the replica's volume is full; the logs of both pods name the cause. Raise"
+                    + " the memory limit, the replicas' limit in spec.config.client-output-buffer-limit, or spec.persistence.size";
 
     enum Stage {
         NONE,

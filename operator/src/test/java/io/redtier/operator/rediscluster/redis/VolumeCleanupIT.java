@@ -56,13 +56,11 @@ class VolumeCleanupIT {
     }
 
     @Test
-    void theOldFileGivesWayIfTheFirstRewriteHasNoRoom() throws IOException {
+    void theOldFileGivesWayIfRoomIsLackingAlsoWithoutALink() throws IOException {
         pair.stopInFirstRewrite();
-        Path df = Files.createDirectory(directory.resolve("bin")).resolve("df");
-        Files.writeString(df, "#!/bin/sh\necho heading; echo volume 100 100 0 100% /data\n");
-        assertThat(df.toFile().setExecutable(true)).isTrue();
+        pair.pods.kill(PRIMARY);
 
-        pair.pods.probe(REPLICA, "ready", "redis", Map.of("PATH", df.getParent() + ":" + System.getenv("PATH")));
+        probeWithFullVolume();
 
         assertThat(pair.pods.volumeHolds(REPLICA, "before the sync")).isFalse();
         assertThat(pair.crash(REPLICA)).isEqualTo("in the snapshot");
@@ -83,6 +81,44 @@ class VolumeCleanupIT {
                 .doesNotContainAnyElementsOf(PARTIAL)
                 .containsAll(FOREIGN)
                 .contains("dump.rdb");
+    }
+
+    @Test
+    void aSnapshotThatWasNotLoadedGivesWayToTheNextSync() throws IOException {
+        try (Jedis primary = pair.open(PRIMARY)) {
+            FullSyncs.stallForks(primary);
+            FullSyncs.force(primary);
+        }
+        FullSyncs.until("the sync runs", () -> pair.node(REPLICA).data().link().copying());
+        assertThat(pair.isReady(REPLICA)).isFalse();
+        assertThat(pair.pods.volume(REPLICA).resolve("dump.rdb")).exists();
+
+        probeWithFullVolume();
+
+        assertThat(pair.pods.volume(REPLICA).resolve("dump.rdb")).doesNotExist();
+    }
+
+    @Test
+    void theWritesOfAPrimaryThatCrashedInItsFirstRewriteAreKept() {
+        pair.stopInFirstRewrite();
+        pair.on(REPLICA, Jedis::replicaofNoOne);
+        pair.on(REPLICA, jedis -> jedis.set(FullSyncs.KEY, "only on this node"));
+        assertThat(pair.isReady(REPLICA)).isTrue();
+
+        pair.crash(REPLICA);
+        pair.attach();
+
+        assertThat(pair.isReady(REPLICA)).isTrue();
+        assertThat(pair.pods.volumeHolds(REPLICA, "only on this node")).isTrue();
+        assertThat(pair.pods.volumeHolds(REPLICA, "before the sync")).isFalse();
+    }
+
+    private void probeWithFullVolume() throws IOException {
+        Path df = Files.createDirectory(directory.resolve("bin")).resolve("df");
+        Files.writeString(df, "#!/bin/sh\necho heading; echo volume 100 100 0 100% /data\n");
+        assertThat(df.toFile().setExecutable(true)).isTrue();
+
+        pair.pods.probe(REPLICA, "ready", "redis", Map.of("PATH", df.getParent() + ":" + System.getenv("PATH")));
     }
 
     private static void leave(Path volume, List<String> names) throws IOException {
