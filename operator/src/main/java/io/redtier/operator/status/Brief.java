@@ -115,7 +115,7 @@ public final class Brief {
         String advice = text.substring(last);
         if (last > 0 && advice.length() <= ADVICE) {
             int end = cut(text, Math.min(last, MOST - GAP.length() - advice.length()));
-            if (!COMMAND.matcher(advice).find() || !startsAnotherItem(text.substring(end, last))) {
+            if (mayFollowBeginning(advice, text, end, last)) {
                 return beginning(text, end) + GAP + advice;
             }
         }
@@ -127,6 +127,16 @@ public final class Brief {
     private static int lastSentence(String text) {
         int gap = Math.max(text.lastIndexOf(". "), text.lastIndexOf("; "));
         return gap < 0 ? 0 : outsideCommands(text, gap + 2);
+    }
+
+    /** A remedy belongs to the clause before it, so that clause must begin in the part that is kept. */
+    private static boolean mayFollowBeginning(String advice, String text, int end, int last) {
+        String omitted = text.substring(Math.max(0, end - 1), last);
+        if (COMMAND.matcher(advice).find()) {
+            return !startsAnotherItem(omitted);
+        }
+        return Remedies.in(advice).isEmpty()
+                || !(startsAnotherItem(omitted) || omitted.stripTrailing().contains(". "));
     }
 
     /** Items are separated by semicolons, and a second approval is an alternative to the first. */

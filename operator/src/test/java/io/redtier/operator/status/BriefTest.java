@@ -70,6 +70,20 @@ class BriefTest {
     }
 
     @Test
+    void keepsARemedyWithItsOwnProblem() {
+        for (String separator : List.of("; ", ". ")) {
+            for (String remedy : List.of(". Split or delete the key", "; check the logs")) {
+                for (int words = 15; words < 60; words++) {
+                    String text = "shop-0 " + "waits ".repeat(words) + "for a resize" + separator
+                            + "shop-1 has a key that is too large to be moved to another shard" + remedy;
+
+                    assertThat(Brief.of(text)).containsSubsequence("shop-0", "shop-1", remedy.substring(2));
+                }
+            }
+        }
+    }
+
+    @Test
     void keepsACommandWithItsOwnItem() {
         String text = "slots 0-5460 are unserved " + "and wait ".repeat(20)
                 + "; slots 5461-10922 have a foreign owner. If this persists, run CLUSTER FORGET abc on every node";
