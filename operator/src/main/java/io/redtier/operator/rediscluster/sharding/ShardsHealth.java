@@ -8,6 +8,9 @@ import java.util.Optional;
 /** Health of a topology of mode Cluster: what it lacks of what the spec asks for. Pure. */
 public final class ShardsHealth {
 
+    /** The shortcoming of a Redis node that has marked slots. */
+    public static final String MIGRATING = "has slots that are being migrated";
+
     private ShardsHealth() {}
 
     /** One sentence for everything that is missing; empty when nothing is. */
@@ -77,7 +80,7 @@ public final class ShardsHealth {
             return Optional.of("is not in sync with " + shard.get().primary().pod());
         }
         if (!node.migratingSlots().isEmpty()) {
-            return Optional.of("has slots that are being migrated");
+            return Optional.of(MIGRATING);
         }
         Optional<ClusterNodesEntry> failed = node.entries().stream()
                 .filter(entry -> entry.liveness().failed())

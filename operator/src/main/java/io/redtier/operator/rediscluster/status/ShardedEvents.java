@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.status;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -7,6 +9,7 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.PlannedStep;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
+import io.redtier.operator.rediscluster.sharding.ShardsHealth;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.operator.rediscluster.status.ClusterEvents.NewEvent;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Events of a RedisCluster of mode Cluster. Pure. */
 final class ShardedEvents {
@@ -53,7 +57,7 @@ final class ShardedEvents {
      */
     private static Optional<NewEvent> moves(RedisClusterStatus before, RedisClusterStatus now) {
         List<Integer> sizes = sizes(now);
-        if (!sizes(before).isEmpty() && !isEven(sizes(before)) && isEven(sizes)) {
+        if (isRebalancing(before) && isEven(sizes) && !isRebalancing(now)) {
             return Optional.of(new NewEvent(
                     ClusterEvent.SLOTS_MOVED,
                     sizes.size() + " primaries own " + Collections.min(sizes) + " slots or one more each"));
@@ -62,6 +66,24 @@ final class ShardedEvents {
                 ? Optional.of(
                         new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, abbreviated(String.join(", ", moves(now)))))
                 : Optional.empty();
+    }
+
+    /** Slots that lack an owner, as during a failover, are no sign of rebalancing. */
+    private static boolean isRebalancing(RedisClusterStatus status) {
+        List<Integer> sizes = sizes(status);
+        boolean allOwned = sizes.stream().mapToInt(size -> size).sum() == Slots.COUNT;
+        return (allOwned && !isEven(sizes)) || !moves(status).isEmpty() || hasSplitSlots(status);
+    }
+
+    private static boolean hasSplitSlots(RedisClusterStatus status) {
+        return Stream.concat(
+                        Stream.ofNullable(status.getConditions())
+                                .flatMap(List::stream)
+                                .map(Condition::getMessage),
+                        Stream.ofNullable(status.getDetails())
+                                .flatMap(List::stream)
+                                .map(ConditionDetail::getMessage))
+                .anyMatch(message -> message != null && message.contains(ShardsHealth.MIGRATING));
     }
 
     private static String abbreviated(String message) {

@@ -47,6 +47,23 @@ class ShardedEventsTest {
                 .contains(new NewEvent(ClusterEvent.SLOTS_MOVED, "3 primaries own 5461 slots or one more each"));
     }
 
+    @Test
+    void reportsMovedSlotsOnlyWhenAMigrationHasEnded() {
+        RedisClusterStatus uneven = status("True", "Serving", 16384);
+        uneven.setNodes(List.of(owner("shop-0", "0-8190"), owner("shop-1", "8191-16383")));
+        RedisClusterStatus even = status("True", "Serving", 16384);
+        even.setNodes(List.of(owner("shop-0", "0-8191"), owner("shop-1", "8192-16383")));
+        RedisClusterStatus split = status("True", "Serving", 16384);
+        split.setNodes(even.getNodes());
+        split.getConditions().get(0).setMessage("shop-1 has slots that are being migrated");
+        RedisClusterStatus failingOver = status("False", "SlotsUnserved", 8192);
+        failingOver.setNodes(List.of(owner("shop-0", "0-8191")));
+
+        assertThat(reasons(uneven, split)).doesNotContain("SlotsMoved");
+        assertThat(reasons(failingOver, even)).doesNotContain("SlotsMoved");
+        assertThat(reasons(split, even)).contains("SlotsMoved");
+    }
+
     private static NodeStatus owner(String pod, String slots) {
         NodeStatus node = new NodeStatus();
         node.setPod(pod);
