@@ -48,6 +48,7 @@ public final class InternalUsers {
                     "+ping",
                     "+replicaof",
                     "+cluster|failover",
+                    "+cluster|setslot",
                     "+client|pause",
                     "+client|unpause",
                     "+client|kill"),
