@@ -43,6 +43,8 @@ public interface EventReasons {
         EventReason SLOTS_ASSIGNED = normal("SlotsAssigned", "Hash slots were assigned to a primary.");
         EventReason SLOT_MIGRATION_STARTED = normal("SlotMigrationStarted", "A slot migration started.");
         EventReason SLOTS_SETTLED = normal("SlotsSettled", "The operator resolved an interrupted slot migration.");
+        EventReason KEY_CONFLICT = warning(
+                "KeyConflict", "A slot migration found two values of a key, and kept one as `redtier-conflict:*`.");
         EventReason SLOTS_MOVED = normal("SlotsMoved", "Rebalancing is complete.");
         EventReason SCALED_OUT = normal("ScaledOut", "The autoscaler added shards or replicas.");
         EventReason SCALED_IN = normal("ScaledIn", "The autoscaler removed shards or replicas.");

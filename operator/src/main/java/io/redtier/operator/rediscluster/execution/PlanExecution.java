@@ -20,6 +20,7 @@ import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
 import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -96,7 +98,7 @@ public class PlanExecution {
                 if (!(step instanceof LabelRole || step instanceof DownAfterStep)) {
                     break;
                 }
-                execute(step, namespace, credentials);
+                execute(step, namespace, credentials, done::add);
                 LOG.infof("%s: %s", step.describe(), step.reason());
                 done.add(step);
             }
@@ -122,7 +124,7 @@ public class PlanExecution {
                 continue;
             }
             try {
-                execute(step, namespace, credentials);
+                execute(step, namespace, credentials, done::add);
             } catch (StalePlanException e) {
                 LOG.info(e.getMessage());
                 continue;
@@ -147,7 +149,7 @@ public class PlanExecution {
         return blockedSlots.of(clusterUid);
     }
 
-    private void execute(Step step, String namespace, ClusterCredentials credentials) {
+    private void execute(Step step, String namespace, ClusterCredentials credentials, Consumer<KeptKeys> kept) {
         if (step instanceof LabelRole labelRole) {
             label(namespace, labelRole.node(), Labels.ROLE, labelRole.role());
         } else if (step instanceof LabelShard labelShard) {
@@ -162,7 +164,7 @@ public class PlanExecution {
                 label(namespace, successor, Labels.ROLE, Labels.PRIMARY);
             });
         } else {
-            redis.execute(step, credentials);
+            redis.execute(step, credentials, kept);
         }
     }
 

@@ -137,6 +137,10 @@ public sealed interface ShardStep extends Step {
             others = List.copyOf(others);
         }
 
+        public boolean isMarkedOnSource(int slot) {
+            return from.migratingSlots().migrating().containsKey(slot);
+        }
+
         /** Whether some of the slots are on their way, so that clients do not find all of their keys. */
         public boolean isBegun() {
             return Stream.concat(

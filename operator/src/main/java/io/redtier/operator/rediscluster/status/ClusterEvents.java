@@ -26,6 +26,7 @@ import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
@@ -62,6 +63,7 @@ public class ClusterEvents {
             entry(ShardStep.Forget.class, ClusterEvent.NODE_FORGOTTEN),
             entry(ShardStep.Erase.class, ClusterEvent.NODE_ERASED),
             entry(ShardStep.Release.class, ClusterEvent.REPLICA_RELEASED),
+            entry(KeptKeys.class, ClusterEvent.KEY_CONFLICT),
             entry(ShardStep.Settle.class, ClusterEvent.SLOTS_SETTLED));
 
     private final EventRecorder recorder;

@@ -11,6 +11,7 @@ import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardsHealth;
 import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -37,6 +39,7 @@ public final class LocalShards implements AutoCloseable {
 
     public final RedisCluster cluster;
     public final LocalPods pods;
+    public final List<KeptKeys> kept = new CopyOnWriteArrayList<>();
     final ClusterCredentials credentials;
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
@@ -97,7 +100,7 @@ public final class LocalShards implements AutoCloseable {
     }
 
     public void execute(Step step) {
-        executor.execute(step, credentials);
+        executor.execute(step, credentials, kept::add);
     }
 
     /** Labels are Kubernetes' affair. */

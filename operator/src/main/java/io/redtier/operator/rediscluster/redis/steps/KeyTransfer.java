@@ -5,6 +5,7 @@ import io.redtier.operator.rediscluster.sharding.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import redis.clients.jedis.Jedis;
@@ -45,14 +46,24 @@ final class KeyTransfer {
     private final String address;
     private final List<String> login;
     private final long largestBytes;
+    private final BiConsumer<SlotKey, Runnable> onConflict;
 
     /**
      * @param source name of the pod of {@code from}
      * @param target name of the pod at {@code address}
      * @param login the words of MIGRATE by which one node logs in to the other; none where anybody may
      * @param largestBytes a key that takes more memory is not moved
+     * @param onConflict receives a key that the target has too, and the transfer that overwrites it there
      */
-    KeyTransfer(Jedis from, String source, String target, String address, List<String> login, long largestBytes) {
+    KeyTransfer(
+            Jedis from,
+            String source,
+            String target,
+            String address,
+            List<String> login,
+            long largestBytes,
+            BiConsumer<SlotKey, Runnable> onConflict) {
+        this.onConflict = onConflict;
         this.from = from;
         this.source = source;
         this.target = target;
@@ -134,6 +145,10 @@ final class KeyTransfer {
     }
 
     private void send(List<List<SlotKey>> commands) {
+        send(commands, false);
+    }
+
+    private void send(List<List<SlotKey>> commands, boolean replace) {
         if (commands.isEmpty()) {
             return;
         }
@@ -142,7 +157,7 @@ final class KeyTransfer {
         List<Response<Object>> answers;
         try (Pipeline pipeline = from.pipelined()) {
             answers = commands.stream()
-                    .map(command -> pipeline.sendCommand(Command.MIGRATE, arguments(command)))
+                    .map(command -> pipeline.sendCommand(Command.MIGRATE, arguments(command, replace)))
                     .toList();
             pipeline.sync();
         }
@@ -164,6 +179,10 @@ final class KeyTransfer {
         }
         if (command.size() > 1) {
             command.forEach(key -> send(List.of(List.of(key))));
+            return;
+        }
+        if (message.contains("BUSYKEY")) {
+            onConflict.accept(command.get(0), () -> send(List.of(command), true));
             return;
         }
         if (targetRefuses) {
@@ -205,18 +224,12 @@ final class KeyTransfer {
         return MIGRATE_MILLIS + command.stream().mapToLong(SlotKey::memory).sum() / BYTES_PER_MILLI;
     }
 
-    /**
-     * Where a key is on both nodes, the source's holds: it answers for what it has, and the other is of a move that broke
-     * off.
-     */
-    private byte[][] arguments(List<SlotKey> command) {
-        List<String> words = new ArrayList<>(List.of(
-                address,
-                String.valueOf(RedisPorts.REDIS),
-                "",
-                "0",
-                String.valueOf(patienceMillis(command)),
-                "REPLACE"));
+    private byte[][] arguments(List<SlotKey> command, boolean replace) {
+        List<String> words = new ArrayList<>(
+                List.of(address, String.valueOf(RedisPorts.REDIS), "", "0", String.valueOf(patienceMillis(command))));
+        if (replace) {
+            words.add("REPLACE");
+        }
         words.addAll(login);
         words.add("KEYS");
         List<byte[]> all = new ArrayList<>();

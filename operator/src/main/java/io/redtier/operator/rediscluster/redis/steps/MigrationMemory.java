@@ -5,10 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import redis.clients.jedis.Jedis;
 
 /**
- * The progress of the scans that slot migrations need. Losing it only repeats a scan. Thread-safe; the steps of one
+ * The progress of the scans that slot migrations need. Losing it only repeats a scan or keeps a spare copy of a key. Thread-safe; the steps of one
  * RedisCluster run one at a time.
  */
 final class MigrationMemory {
@@ -38,6 +40,14 @@ final class MigrationMemory {
             Caffeine.newBuilder().expireAfterAccess(KEPT).build();
     private final Cache<Route, Slots> returning =
             Caffeine.newBuilder().expireAfterWrite(KEPT).build();
+
+    private final Cache<Route, Set<String>> replaceable =
+            Caffeine.newBuilder().expireAfterAccess(KEPT).build();
+
+    /** Returns the hexadecimal names of keys whose value on the target is known to come from an interrupted MIGRATE. */
+    Set<String> replaceable(Route route) {
+        return replaceable.get(route, absent -> new HashSet<>());
+    }
 
     SlotCheck check(Route route) {
         return checks.get(route, absent -> new SlotCheck());

@@ -7,6 +7,7 @@ import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.operator.rediscluster.redis.ReplicationKey;
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
@@ -29,6 +30,7 @@ import io.redtier.runtime.protocol.ClusterNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClusterFailoverOption;
 import redis.clients.jedis.args.ClusterResetType;
@@ -51,7 +53,7 @@ final class ShardStepExecutor {
         this.connections = connections;
     }
 
-    void execute(ShardStep step, ClusterCredentials credentials) {
+    void execute(ShardStep step, ClusterCredentials credentials, Consumer<KeptKeys> kept) {
         if (step instanceof Meet meet) {
             try (Jedis hub = open(meet.hub(), credentials)) {
                 confirm(meet.node(), credentials);
@@ -126,7 +128,7 @@ final class ShardStepExecutor {
                 node.clusterReset(ClusterResetType.SOFT);
             }
         } else if (step instanceof MoveSlots move) {
-            move(move, credentials);
+            move(move, credentials, kept);
         } else if (step instanceof Concede concede) {
             try (Jedis node = open(concede.node(), credentials)) {
                 SlotMigrator.setSlots(
@@ -146,7 +148,7 @@ final class ShardStepExecutor {
                 .anyMatch(entry -> entry.has("myself") && entry.primaryId().equals(primaryId));
     }
 
-    private void move(MoveSlots step, ClusterCredentials credentials) {
+    private void move(MoveSlots step, ClusterCredentials credentials, Consumer<KeptKeys> kept) {
         List<Jedis> others = new ArrayList<>();
         try (Jedis from = open(step.from(), credentials);
                 Jedis to = open(step.to(), credentials)) {
@@ -160,7 +162,12 @@ final class ShardStepExecutor {
             }
             List<String> login = login(to, credentials);
             if (!new AtomicSlotMigration(from, to, step, login).move()) {
-                new SlotMigrator(from, to, others, step, login, migrations).move();
+                SlotMigrator migrator = new SlotMigrator(from, to, others, step, login, migrations);
+                try {
+                    migrator.move();
+                } finally {
+                    migrator.kept().ifPresent(kept);
+                }
             }
         } finally {
             others.forEach(Jedis::close);

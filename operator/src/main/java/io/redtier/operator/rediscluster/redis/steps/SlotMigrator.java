@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import java.time.Duration;
@@ -42,6 +43,7 @@ final class SlotMigrator {
     private final List<Jedis> others;
     private final MoveSlots step;
     private final KeyTransfer keys;
+    private final KeyConflicts conflicts;
     private final MigrationMemory memory;
     private final MigrationMemory.Route route;
     private final long end = System.nanoTime() + PIECE.toNanos();
@@ -54,8 +56,20 @@ final class SlotMigrator {
         this.to = to;
         this.others = others;
         this.step = step;
+        this.conflicts = new KeyConflicts(from, to, step, memory);
         this.keys = new KeyTransfer(
-                from, step.from().pod(), step.to().pod(), step.to().ip(), login, step.largestKeyBytes());
+                from,
+                step.from().pod(),
+                step.to().pod(),
+                step.to().ip(),
+                login,
+                step.largestKeyBytes(),
+                conflicts::replace);
+    }
+
+    /** Returns the keys that {@link #move} has renamed, also if it failed. */
+    Optional<KeptKeys> kept() {
+        return conflicts.kept();
     }
 
     /**
@@ -170,7 +184,7 @@ final class SlotMigrator {
 
     private Optional<JedisDataException> reverse(Slots slots, MigrationRefusedException reason) {
         try {
-            return new SlotReversal(from, to, step).reverse(slots, memory, route, this::timeIsUp)
+            return new SlotReversal(from, to, step).reverse(slots, memory, route, conflicts, this::timeIsUp)
                     ? Optional.of(
                             new MigrationRefusedException(reason.slots(), reason.targets(), reason.getMessage(), true))
                     : Optional.empty();

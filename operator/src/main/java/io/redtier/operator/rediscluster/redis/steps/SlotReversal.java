@@ -76,7 +76,8 @@ final class SlotReversal {
      * @return false if the preparation needs another call
      * @throws JedisDataException if the keys cannot move back; the message says why
      */
-    boolean reverse(Slots slots, MigrationMemory memory, Route route, BooleanSupplier timeIsUp) {
+    boolean reverse(
+            Slots slots, MigrationMemory memory, Route route, KeyConflicts conflicts, BooleanSupplier timeIsUp) {
         if (isValkey(from) || isValkey(to)) {
             // An importing Valkey node takes over a slot that its source stops claiming, and the other node deletes its
             // keys.
@@ -91,7 +92,7 @@ final class SlotReversal {
         ReversalScans scans = memory.scans(route, slots);
         // Also proves that the target runs such scripts, before the source releases anything.
         run(to, IMPORT, step.from().id(), slots.lowest(1));
-        if (!scans.remaining().advance(from, timeIsUp, this::deleteOutdatedCopies)
+        if (!scans.remaining().advance(from, timeIsUp, names -> removeCopies(names, conflicts))
                 || !scans.moved().advance(to, timeIsUp)
                 || !canOverride(to, from)) {
             return false;
@@ -116,12 +117,13 @@ final class SlotReversal {
         }
     }
 
-    /** An interrupted MIGRATE leaves a key on both nodes. Clients use the owner's key, so the target's copy is outdated. */
-    private void deleteOutdatedCopies(List<byte[]> onSource) {
+    /** Clients use the owner's value of a key that both nodes have. The target's value must not take its place. */
+    private void removeCopies(List<byte[]> onSource, KeyConflicts conflicts) {
         for (SlotKey copy : SlotKey.measure(to, onSource, true)) {
             if (copy.memory() == 0) {
                 continue;
             }
+            conflicts.keepIfDifferent(copy);
             // Without the mark, no client can recreate the key on the target after deleting it on the source.
             to.clusterSetSlotStable(copy.slot());
             String script = copy.measuredOn(from).memory() > 0 ? IMPORT_AND_DELETE : IMPORT;

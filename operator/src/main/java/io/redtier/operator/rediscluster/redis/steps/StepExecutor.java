@@ -24,12 +24,14 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
+import io.redtier.operator.rediscluster.sharding.KeptKeys;
 import io.redtier.operator.rediscluster.sharding.ShardStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
@@ -58,8 +60,13 @@ public class StepExecutor {
      * @throws IllegalArgumentException for a step that is not about Redis
      */
     public void execute(Step step, ClusterCredentials credentials) {
+        execute(step, credentials, kept -> {});
+    }
+
+    /** Carries out one step, and reports the keys that a slot migration has renamed, also if the step fails. */
+    public void execute(Step step, ClusterCredentials credentials, Consumer<KeptKeys> kept) {
         if (step instanceof ShardStep shardStep) {
-            shards.execute(shardStep, credentials);
+            shards.execute(shardStep, credentials, kept);
         } else if (step instanceof Promote promote) {
             try (Jedis jedis = node(promote.node(), credentials)) {
                 jedis.replicaofNoOne();

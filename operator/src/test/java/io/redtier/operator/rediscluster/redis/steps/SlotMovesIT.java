@@ -214,7 +214,8 @@ class SlotMovesIT {
     void aTargetThatCanNotBeReachedIsNoReasonToDeleteAKey() {
         ShardNode source = shards.owner("{large}");
         try (Jedis from = shards.open(source.pod())) {
-            KeyTransfer keys = new KeyTransfer(from, source.pod(), "nobody", "127.1.1.1", List.of(), 1 << 30);
+            KeyTransfer keys = new KeyTransfer(
+                    from, source.pod(), "nobody", "127.1.1.1", List.of(), 1 << 30, (key, transfer) -> transfer.run());
 
             assertThatThrownBy(() -> keys.move(Slots.of(List.of(JedisClusterCRC16.getSlot("{large}"))), () -> false))
                     .isInstanceOf(JedisDataException.class)

@@ -126,7 +126,7 @@ class SlotReversalIT {
     }
 
     @Test
-    void movesKeysBackFromAFullTargetWithoutItsOutdatedCopies() {
+    void movesKeysBackFromAFullTargetAndKeepsOnlyCopiesThatDiffer() {
         fill(12_000);
         moveAhead(20, true);
         moveAhead(10, false);
@@ -136,8 +136,9 @@ class SlotReversalIT {
         assertThat(moveUntilRefused()).hasMessageContaining("OOM");
         finish();
 
-        assertWholeOnSource(12_000);
+        assertWholeOnSource(12_001);
         assertThat(from.get(tag + 15)).isEqualTo("newer");
+        assertThat(keptValues(tag + 15)).containsExactly("first");
     }
 
     @Test
@@ -169,6 +170,56 @@ class SlotReversalIT {
         to.del(tag + 0);
         finish();
         assertWholeOnSource(50);
+    }
+
+    @Test
+    void keepsBothValuesOfAKeyThatWasRecreatedAfterTheOwnerLostItsMark() {
+        fill(50);
+        from.set(tag, LARGE);
+        moveAhead(10, false);
+        assertThat(moveUntilRefused().isReversed()).isTrue();
+        to.clusterSetSlotStable(slot);
+        to.mset(tag, "recreated", tag + 20, "first");
+
+        finish();
+
+        assertThat(keptValues(tag)).containsExactly(LARGE);
+        assertThat(from.get(tag)).isEqualTo("recreated");
+        assertThat(shards.kept)
+                .anyMatch(kept -> kept.count() == 1 && kept.reason().contains(tag + " in slot"));
+        assertWholeOnSource(52);
+    }
+
+    @Test
+    void thePreStopHookMarksTheSlotOnTheSuccessorBeforeClientsWrite() {
+        fill(50);
+        moveAhead(10, false);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> from.info("replication").contains("state=online"));
+        ShardNode replica = shards.view().nodes().stream()
+                .filter(node -> node.primaryId().equals(source.id()))
+                .findFirst()
+                .orElseThrow();
+
+        var hook = CompletableFuture.supplyAsync(() -> shards.pods.run(source.pod(), "hand-over.sh"));
+        try (Jedis successor = shards.open(replica.pod())) {
+            successor.getConnection().setSoTimeout(30_000);
+            await().atMost(Duration.ofSeconds(60))
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> {
+                        assertThatThrownBy(() -> successor.append(tag + 0, "lost"))
+                                .hasMessageMatching("(MOVED|ASK) .*");
+                        return hook.isDone();
+                    });
+            assertThatThrownBy(() -> successor.get(tag + 0)).hasMessageStartingWith("ASK");
+        }
+        assertThat(hook.join()).isZero();
+        finish();
+        assertThat(to.clusterCountKeysInSlot(slot)).isEqualTo(50);
+    }
+
+    private List<String> keptValues(String key) {
+        return from.keys("redtier-conflict:*:" + key).stream().map(from::get).toList();
     }
 
     /** Each command also checks the previous value, so that a key that is hidden for a moment fails the test. */
