@@ -28,6 +28,8 @@ final class Remedies {
         return CLAUSE_END
                 .splitAsStream(text)
                 .filter(clause -> INSTRUCTION.matcher(clause).find())
+                // Such a last resort loses data, and belongs in the details.
+                .filter(clause -> !clause.startsWith("Only if "))
                 .map(clause -> clause.replaceFirst("[.;]$", ""))
                 .distinct()
                 .toList();

@@ -133,9 +133,8 @@ public record RetainedVolumes(List<KeptVolume> all) {
                 "the volumes retained from a previous RedisCluster " + name + " hold data in " + held + " mode, which "
                         + cluster.getSpec().getMode() + " mode cannot read: "
                         + others.stream().map(KeptVolume::name).collect(Collectors.joining(", "))
-                        + ". No pods are started, and the volumes are unchanged. Create the RedisCluster again in "
-                        + held
-                        + " mode. Only if you no longer need the data: kubectl delete pvc -n " + namespace + " -l "
+                        + ". No pods are started, and the volumes are unchanged."
+                        + " Only if you no longer need the data: kubectl delete pvc -n " + namespace + " -l "
                         + Labels.CLUSTER + "="
                         + name
                         // Last, for that is what a short message keeps.
