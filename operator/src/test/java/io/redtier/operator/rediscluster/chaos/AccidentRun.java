@@ -38,6 +38,9 @@ final class AccidentRun {
     private static final Duration APPROVAL_DELAY = Duration.ofSeconds(10);
     private static final Duration RECOVERY = Duration.ofMinutes(4);
 
+    /** In a rolling update, each pod loads, copies and rewrites its data, which takes about a minute. */
+    private static final Duration LARGE_RECOVERY = Duration.ofMinutes(12);
+
     /** After all repairs, an administrator approves only what the status has offered for this long. */
     private static final Duration HESITATION = Duration.ofSeconds(20);
 
@@ -175,7 +178,7 @@ final class AccidentRun {
     private void recover() {
         Map<String, Long> offeredSince = new HashMap<>();
         await("the RedisCluster recovers")
-                .atMost(RECOVERY)
+                .atMost(setup.large() ? LARGE_RECOVERY : RECOVERY)
                 .during(Duration.ofSeconds(2))
                 .untilAsserted(() -> {
                     List<MatchResult> offers = offers();
