@@ -45,7 +45,8 @@ final class KeyConflicts {
         this.to = to;
         this.step = step;
         this.replaceable = memory.replaceable(MigrationMemory.Route.of(from, to));
-        replaceable.removeIf(name -> !step.isMarkedOnSource(JedisClusterCRC16.getSlot(HexFormat.of().parseHex(name))));
+        replaceable.removeIf(name ->
+                !step.isMarkedOnSource(JedisClusterCRC16.getSlot(HexFormat.of().parseHex(name))));
     }
 
     /** Keeps the target's value and runs the transfer that replaces it. Repeated timeouts do not pile up kept values. */
