@@ -48,6 +48,9 @@ class DeclaredCredentialsIT {
                                 + "'key': [{'from': 'Claim', 'name': 'sub'}], 'jwt': {'header': 'X-Ticket', 'issuers': ["
                                 + issuer + "]}",
                 "key", elsewhere + "'key': [{'from': 'Header', 'name': 'Shop-Key', 'secret': true}]",
+                "team",
+                        elsewhere
+                                + "'key': [{'from': 'Header', 'name': 'Team'}, {'from': 'Header', 'name': 'User-Agent'}]",
                 "address",
                         elsewhere
                                 + "'key': [{'from': 'Header', 'name': 'X-Real-IP', 'secret': true}, {'from': 'ClientIp', 'secret': true}]");
@@ -105,6 +108,15 @@ class DeclaredCredentialsIT {
         assertThat(world.hit("/c/varied").body()).isEqualTo("for null");
     }
 
+    @ParameterizedTest
+    @CsvSource({"X-User-Id", "X-Tenant", "X-TenantId", "Team"})
+    void userAndTenantHeadersAndThoseThatALimitCountsByAreIdentities(String header) throws Exception {
+        greets("/c/" + header, header);
+        assertThat(status(world.get("/c/" + header, header, "ann"))).endsWithIgnoringCase("detail=" + header);
+        assertThat(world.hit("/c/" + header, "User-Agent", "browser").body()).isEqualTo("for null");
+        assertThat(world.get("/c/" + header, header, "bob").body()).isEqualTo("for bob");
+    }
+
     @Test
     void aClientAddressIsNotAnIdentity() {
         greets("/c/address", "X-Real-IP");
@@ -114,19 +126,19 @@ class DeclaredCredentialsIT {
 
     @Test
     void listingAHeaderDiscardsWhatWasStoredWithoutIt() throws Exception {
-        greets("/listed/me", "X-Tenant");
-        world.hit("/listed/me", "X-Tenant", "ann");
+        greets("/listed/me", "X-Branch");
+        world.hit("/listed/me", "X-Branch", "ann");
 
         world.change(
                 "listed",
                 cache("/listed/**")
                         .withHttp(new HttpCaching(
-                                List.of("GET"), List.of("/listed/**"), List.of(), null, List.of("X-Tenant"))));
+                                List.of("GET"), List.of("/listed/**"), List.of(), null, List.of("X-Branch"))));
 
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> world.get("/listed/me").body().equals("for null"));
         assertThat(world.hit("/listed/me").body()).isEqualTo("for null");
-        assertThat(world.get("/listed/me", "X-Tenant", "bob").body()).isEqualTo("for bob");
+        assertThat(world.get("/listed/me", "X-Branch", "bob").body()).isEqualTo("for bob");
     }
 
     /** Uses the keys of version 0.3.0. */

@@ -41,7 +41,13 @@ public record CachePreview(String cache, CacheEntry policy, CacheAction action, 
                         cache.getKey(),
                         cache.getValue(),
                         CacheAction.of(http, method, HttpVersion.HTTP_1_1, target, path, headers),
-                        new CredentialHeaders(secrets, http.identityHeaders(), http.vary()).find(headers)));
+                        new CredentialHeaders(
+                                        secrets,
+                                        IdentityHeaders.of(
+                                                http.identityHeaders(),
+                                                document.limits().values()),
+                                        http.vary())
+                                .find(headers)));
             }
         }
         return Optional.empty();

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Names the request headers that identify a user. All names are in lower case. Pure functions. */
 public final class IdentityHeaders {
@@ -70,6 +71,8 @@ public final class IdentityHeaders {
             "x-ms-token-",
             "x-pomerium-",
             "x-ssl-client-",
+            "x-tenant",
+            "x-user-",
             "x-vouch-",
             "x-webauth-");
 
@@ -94,7 +97,42 @@ public final class IdentityHeaders {
             "x-original-forwarded-for",
             "x-real-ip");
 
+    /** Anonymous clients or their proxies send these too, so they identify no user even if a limit counts by them. */
+    private static final Set<String> GENERAL = Set.of(
+            "accept",
+            "accept-charset",
+            "accept-encoding",
+            "accept-language",
+            "cf-ipcountry",
+            "cloudfront-viewer-asn",
+            "cloudfront-viewer-country",
+            "content-type",
+            "host",
+            "origin",
+            "referer",
+            "sec-ch-ua",
+            "sec-ch-ua-mobile",
+            "sec-ch-ua-platform",
+            "user-agent",
+            "via",
+            "x-forwarded-host",
+            "x-forwarded-port",
+            "x-forwarded-proto",
+            "x-requested-with");
+
     private IdentityHeaders() {}
+
+    /** Returns the headers that a cache lists, and those that the limits of its workload count by. */
+    public static List<String> of(List<String> listed, Collection<LimitEntry> limits) {
+        Stream<String> counted = limits.stream()
+                .flatMap(limit -> limit.key().stream())
+                .filter(part -> part.from() == KeyPart.Source.Header)
+                .map(part -> part.name().toLowerCase(Locale.ROOT))
+                .filter(name -> !CLIENT_ADDRESSES.contains(name) && !GENERAL.contains(name))
+                // A name that is known anyway must not change the keys of the cache.
+                .filter(name -> COMMON_PREFIXES.stream().noneMatch(name::startsWith));
+        return Stream.concat(listed.stream(), counted).toList();
+    }
 
     /** Returns the headers that limits declare as a token or as a secret key part, except for {@code Authorization}. */
     public static SortedSet<String> secrets(Collection<LimitEntry> limits) {

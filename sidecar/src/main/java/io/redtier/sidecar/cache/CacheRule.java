@@ -1,14 +1,16 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CredentialHeaders;
+import io.redtier.httprules.cache.IdentityHeaders;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
+import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.limit.PathPattern;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -32,13 +34,15 @@ public record CacheRule(
         String keyPrefix,
         SecretParameters secretParameters,
         CacheSteps<ResponseCacheEntry> steps) {
-    /** @param secrets see {@link IdentityHeaders#secrets} */
+    /** @param limits those of the workload, which name its credentials and identity headers */
     public static CacheRule of(
-            String name, CacheEntry policy, Set<String> secrets, CacheSteps<ResponseCacheEntry> steps) {
+            String name, CacheEntry policy, Collection<LimitEntry> limits, CacheSteps<ResponseCacheEntry> steps) {
         TreeSet<String> vary = new TreeSet<>();
         policy.http().vary().forEach(header -> vary.add(header.toLowerCase(Locale.ROOT)));
-        CredentialHeaders credentials =
-                new CredentialHeaders(secrets, policy.http().identityHeaders(), List.copyOf(vary));
+        CredentialHeaders credentials = new CredentialHeaders(
+                IdentityHeaders.secrets(limits),
+                IdentityHeaders.of(policy.http().identityHeaders(), limits),
+                List.copyOf(vary));
         return new CacheRule(
                 name,
                 policy,

@@ -1,6 +1,5 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.httprules.cache.IdentityHeaders;
 import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** The cache rules of the policy document in force. Thread-safe. */
@@ -43,11 +41,14 @@ public final class CacheRules {
     private void rebuild() {
         List<CacheRule> found = new ArrayList<>();
         if (document != null && connected != null) {
-            Set<String> secrets = IdentityHeaders.secrets(document.limits().values());
             SecretParameters parameters = SecretParameters.of(document.limits().values());
             document.caches().forEach((name, policy) -> {
                 if (policy.http() != null) {
-                    found.add(CacheRule.of(name, policy, secrets, connected.cacheSteps(name, ResponseCacheEntry.class))
+                    found.add(CacheRule.of(
+                                    name,
+                                    policy,
+                                    document.limits().values(),
+                                    connected.cacheSteps(name, ResponseCacheEntry.class))
                             .with(parameters));
                 }
             });

@@ -37,7 +37,7 @@ class SharedResponseRulesTest {
     }
 
     private static Credentials credentials(MultiMap headers, List<String> vary) {
-        return new CredentialHeaders(List.of("x-token"), List.of("X-Tenant"), vary).find(headers);
+        return new CredentialHeaders(List.of("x-token"), List.of("X-Branch"), vary).find(headers);
     }
 
     /** What becomes of the answer to a request: stored, or why not. */
@@ -69,9 +69,9 @@ class SharedResponseRulesTest {
             X-API-Key: a       | X-Any: b                               | unmarked      | x-api-key     | stored
             X-Forwarded-User: a| X-Any: b                               | unmarked      | x-forwarded-user | stored
             X-Amzn-Oidc-Data: a| X-Any: b                               | unmarked      | x-amzn-oidc-data | stored
-            x-TENANT: a        | X-Any: b                               | unmarked      | x-tenant      | stored
-            X-Tenant: a        | Cache-Control: max-age=60              | stored        | stored        | stored
-            X-Tenants: a       | X-Any: b                               | unmarked      | stored        | stored
+            x-BRANCH: a        | X-Any: b                               | unmarked      | x-branch      | stored
+            X-Branch: a        | Cache-Control: max-age=60              | stored        | stored        | stored
+            X-Branches: a      | X-Any: b                               | unmarked      | stored        | stored
             X-Forwarded-For: a | X-Any: b                               | unmarked      | stored        | stored
             X-Token: a         | X-Any: b                               | x-token       | x-token       | x-token
             X-Token: a         | Cache-Control: max-age=60              | x-token       | x-token       | x-token
