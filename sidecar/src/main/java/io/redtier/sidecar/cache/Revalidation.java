@@ -63,7 +63,7 @@ public final class Revalidation {
         return age == null ? 0 : CacheControlParser.seconds(age.split(",", 2)[0].strip()) * 1000;
     }
 
-    /** Names of the request headers in {@code Vary}, in lower case and sorted. */
+    /** Returns the names of the request headers by which a response varies, in lower case and sorted. */
     static List<String> vary(MultiMap headers) {
         TreeSet<String> names = new TreeSet<>();
         for (String value : headers.getAll("Vary")) {
@@ -72,6 +72,11 @@ public final class Revalidation {
                     names.add(name.strip().toLowerCase(Locale.ROOT));
                 }
             }
+        }
+        // Some apps compress on request without saying so.
+        if (headers.getAll("Content-Encoding").stream()
+                .anyMatch(coding -> !coding.strip().equalsIgnoreCase("identity"))) {
+            names.add("accept-encoding");
         }
         return List.copyOf(names);
     }
