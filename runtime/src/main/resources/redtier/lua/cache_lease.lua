@@ -4,8 +4,8 @@
 -- ARGV 1 owner (random, after "l"), 2 lease in ms, 3 "1" if one owner excludes others, "0" if the newest owner replaces
 --      them, 4 "s" the value is a String | "h" a Hash, 5 generation: values of an earlier one count as absent, 6 most bytes
 --      of a value to give, 7 only in a cache with tags: values from an earlier position of the tag log count as absent
--- Reply {1, value} value found, a Hash as a list of fields and values | {2} the caller rebuilds | {0} another caller
---       rebuilds or writes, whose value is to be waited for | {3} the origin is being written: the caller may load, and
+-- Reply {1, value} value found, a Hash as a list of fields and values | {2} the caller rebuilds | {0, owner, ms left} another
+--       caller rebuilds or writes, whose value is to be waited for | {3} the origin is being written: the caller may load, and
 --       not store | {4} value found, but it is longer
 -- Safe to repeat: an owner that asks again still has its lease.
 local hash = ARGV[4] == 'h'
@@ -45,7 +45,7 @@ local owner = redis.call('GET', KEYS[2])
 -- A shared lease (cache_join.lua) excludes nobody.
 if owner and owner ~= ARGV[1] and string.sub(owner, 1, 2) ~= 'ls' then
   if ARGV[3] == '1' then
-    return {0}
+    return {0, owner, redis.call('PTTL', KEYS[2])}
   end
   -- Who writes excludes all who load. So does who can't be told from a writer: a library that puts nothing before its name.
   if string.sub(owner, 1, 1) ~= 'l' then

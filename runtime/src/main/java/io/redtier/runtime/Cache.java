@@ -46,9 +46,8 @@ public interface Cache<T> {
     <F> Lookup<F> getField(String key, String field, Class<F> type, CacheLoader<? extends T> loader);
 
     /**
-     * Returns the values of many keys with one pipelined read. After misses, the loader is called once for all keys
-     * that no other process is loading, which costs two more round trips. The call then waits up to {@code maxWait} for
-     * the other keys, and loads those that are still missing without storing them.
+     * Returns the values of many keys with one pipelined read. If other callers are loading all missing keys, the call waits
+     * for them. Otherwise the loader is called once for all missing keys of a batch, which costs two more round trips.
      *
      * @param keys any number of keys, which are read in batches of up to 1000, or fewer if the values are large
      * @return a {@link Lookup} for each key, in the same order

@@ -153,7 +153,7 @@ class CacheBulkIT {
     }
 
     @Test
-    void callersWithKeysInCommonWaitForEachOtherOnlyAfterTheyStoredTheirOwn() throws Exception {
+    void aCallerThatMustLoadOneKeyLoadsAllItsMissingKeys() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         try (Redtier one = withProducts(REDIS.server(), ASIDE);
                 Redtier other = withProducts(REDIS.server(), ASIDE)) {
@@ -172,8 +172,10 @@ class CacheBulkIT {
                         return load(keys);
                     }));
             assertThat(left.get().values()).allMatch(lookup -> lookup.source() == Source.LOADED);
-            assertThat(right.get()).containsEntry("2", of("2", Source.HIT)).containsEntry("3", of("3", Source.LOADED));
-            assertThat(loads).containsExactlyInAnyOrder(Set.of("1", "2"), Set.of("3"));
+            assertThat(right.get())
+                    .containsEntry("2", of("2", Source.BYPASS))
+                    .containsEntry("3", of("3", Source.LOADED));
+            assertThat(loads).containsExactlyInAnyOrder(Set.of("1", "2"), Set.of("2", "3"));
         } finally {
             executor.shutdownNow();
         }

@@ -86,17 +86,30 @@ class LocalApiLoadsIT {
     }
 
     @Test
-    void callersGetAnErrorAfterTwoFailedLoadsButNotAfterReleases() {
+    void callersGetAnErrorAfterTwoFailedLoads() {
         String key = "caches/shared/keys/failing";
         String lease = lease(world.call("GET", key));
         var reads = waiting(key);
-        for (String query : List.of("", "", "?failed=true")) {
+        for (String query : List.of("", "?failed=true")) {
             assertThat(world.call("DELETE", key + "/leases/" + lease + query).status())
                     .isEqualTo(204);
             lease = nextLease(reads);
         }
         world.call("DELETE", key + "/leases/" + lease + "?failed=true");
-        assertThat(reads).hasSize(2).allMatch(read -> read.join().problem().equals("503 load-failed"));
+        assertThat(reads).hasSize(3).allMatch(read -> read.join().problem().equals("503 load-failed"));
+    }
+
+    @Test
+    void afterTwoReleasedLoadsEveryCallerGetsALease() {
+        String key = "caches/shared/keys/released";
+        String lease = lease(world.call("GET", key));
+        var reads = waiting(key);
+        for (int releases = 0; releases < 2; releases++) {
+            world.call("DELETE", key + "/leases/" + lease);
+            lease = nextLease(reads);
+        }
+        world.call("DELETE", key + "/leases/" + lease);
+        assertThat(reads).map(read -> lease(read.join())).hasSize(3).doesNotHaveDuplicates();
     }
 
     @Test

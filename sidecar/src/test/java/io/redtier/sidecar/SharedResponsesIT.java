@@ -139,7 +139,7 @@ class SharedResponsesIT {
         use(redis);
         slow("/bounded/me", request -> request.response().end(request.getHeader("Cookie")));
 
-        var responses = crowd(1, i -> request("/bounded/me").header("Cookie", "session=" + i));
+        var responses = crowd(3, i -> request("/bounded/me").header("Cookie", "session=" + i));
         assertThat(responses)
                 .allMatch(response ->
                         response.request().headers().allValues("Cookie").contains(response.body()));

@@ -1,16 +1,20 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.AsyncCacheLoader;
+import io.redtier.runtime.CacheSteps.Claim;
+import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.cache.CacheStore.LeaseReply;
+import io.redtier.runtime.cache.Miss.Next;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.redis.ScriptValues;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,62 +27,86 @@ final class AsyncLoads {
         this.operations = operations;
     }
 
-    /**
-     * How a miss continues after its wait.
-     *
-     * @param lead      runs the caller's own load
-     * @param found     converts a value that the caller gets without loading
-     * @param readAgain reads the cache again
-     */
-    record Next<T, R>(
-            BiFunction<Miss<T>, Load, CompletableFuture<R>> lead,
-            Function<Lookup<T>, R> found,
-            Supplier<CompletableFuture<R>> readAgain) {}
-
-    /** Waits for the caller's turn. A caller that need not wait continues in the calling thread. */
-    <T, R> CompletableFuture<R> await(Miss<T> miss, Next<T, R> next) {
-        return await(miss, miss.turn(), next);
+    /** Gets the value of a miss. A caller that need not wait continues in the calling thread. */
+    <T> CompletableFuture<Lookup<T>> load(Miss<T> miss, Supplier<Next<T>> first, AsyncCacheLoader<? extends T> loader) {
+        return new Run<>(miss, load -> lead(miss, load, loader), Function.<Lookup<T>>identity()).start(first);
     }
 
-    private <T, R> CompletableFuture<R> await(Miss<T> miss, CompletableFuture<Turn> turn, Next<T, R> next) {
-        return turn.isDone()
-                ? turn.thenCompose(ready -> resume(miss, ready, false, next))
-                : turn.thenComposeAsync(ready -> resume(miss, ready, true, next), operations.callbacks());
+    /** As {@link #load}, for a caller that gets a lease and runs the load itself. */
+    <T> CompletableFuture<Claim<T>> claim(Miss<T> miss, Supplier<Next<T>> first) {
+        return new Run<T, Claim<T>>(
+                        miss,
+                        load -> CompletableFuture.completedFuture(
+                                new Claim<>(null, ClaimedLease.of(miss, load, false))),
+                        found -> new Claim<>(new Found<>(found.value(), found.source(), false), null))
+                .start(first);
     }
 
-    private <T, R> CompletableFuture<R> resume(Miss<T> miss, Turn turn, boolean waited, Next<T, R> next) {
-        if (turn instanceof Load load) {
-            return waited && miss.lease() != null
-                    ? leadAfterWait(miss, load, next)
-                    : next.lead().apply(miss, load);
+    /** Carries out the turns of one miss. */
+    private final class Run<T, R> {
+
+        private final Miss<T> miss;
+        private final Function<Load, CompletableFuture<R>> lead;
+        private final Function<Lookup<T>, R> found;
+
+        Run(Miss<T> miss, Function<Load, CompletableFuture<R>> lead, Function<Lookup<T>, R> found) {
+            this.miss = miss;
+            this.lead = lead;
+            this.found = found;
         }
-        if (turn == Turn.Retry.READ_AGAIN) {
-            return next.readAgain().get();
+
+        CompletableFuture<R> start(Supplier<Next<T>> step) {
+            Next<T> next;
+            try {
+                next = step.get();
+            } catch (RuntimeException | Error e) {
+                return release(miss).thenCompose(released -> CompletableFuture.failedFuture(e));
+            }
+            if (next.result() != null) {
+                return release(miss).thenApply(released -> found.apply(next.result()));
+            }
+            return next.turn().isDone()
+                    ? next.turn().thenCompose(turn -> take(turn, false))
+                    : next.turn().thenComposeAsync(turn -> take(turn, true), operations.callbacks());
         }
-        Lookup<T> outcome;
-        try {
-            outcome = miss.outcome(turn);
-        } catch (RuntimeException | Error e) {
-            return release(miss).thenCompose(released -> CompletableFuture.failedFuture(e));
+
+        private CompletableFuture<R> take(Turn turn, boolean waited) {
+            if (turn instanceof Turn.Ask ask) {
+                return askRedis().thenCompose(reply -> start(() -> miss.asked(ask, reply)));
+            }
+            if (!(turn instanceof Load load)) {
+                return start(() -> miss.after(turn));
+            }
+            if (!waited || miss.lease() == null) {
+                return lead.apply(load);
+            }
+            return askRedis()
+                    .thenApply(reply -> miss.renewed(load, reply))
+                    .thenCompose(stored ->
+                            stored == null ? lead.apply(load) : CompletableFuture.completedFuture(found.apply(stored)));
         }
-        return outcome == null
-                ? await(miss, miss.alone(), next)
-                : release(miss).thenApply(released -> next.found().apply(outcome));
+
+        /** Never fails: the supplier throws the failure. */
+        private CompletableFuture<Supplier<LeaseReply>> askRedis() {
+            return CompletableFuture.completedFuture(miss)
+                    .thenApply(Miss::nextAttempt)
+                    .thenCompose(
+                            attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall()))
+                    .handle((reply, failure) -> () -> {
+                        if (failure == null) {
+                            return LeaseReply.of(reply);
+                        }
+                        throw unavailable(failure);
+                    });
+        }
     }
 
-    private <T, R> CompletableFuture<R> leadAfterWait(Miss<T> miss, Load load, Next<T, R> next) {
-        LeasedLoad<T> attempt = miss.nextAttempt();
-        return attempt.store()
-                .eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall())
-                .thenApply(CacheStore.LeaseReply::of)
-                .<Supplier<CompletableFuture<R>>>thenApply(reply -> {
-                    ValueCodec.Decoded<T> found = miss.snapshot().decode(attempt.store(), reply.parts());
-                    return () -> found == null
-                            ? next.lead().apply(Miss.of(attempt, reply.granted(), miss.caller()), load)
-                            : CompletableFuture.completedFuture(next.found().apply(miss.found(load, found)));
-                })
-                .exceptionally(unavailable -> () -> next.lead().apply(miss, load))
-                .thenCompose(Supplier::get);
+    /** Returns the cause of a failed call if Redis is unavailable, and throws any other. */
+    static RedisUnavailableException unavailable(Throwable failure) {
+        if (AsyncOperations.cause(failure) instanceof RedisUnavailableException e) {
+            return e;
+        }
+        throw new CompletionException(AsyncOperations.cause(failure));
     }
 
     /** As {@link Miss#lead}. */
@@ -186,7 +214,7 @@ final class AsyncLoads {
                                 CacheStore.REFRESH,
                                 lease.store().refreshCall(lease.owner(), snapshot.lease(), left))
                         .thenCompose(granted -> ScriptValues.isOne(granted)
-                                ? lead(Miss.of(lease, true, Caller.now()), load, loader)
+                                ? lead(Miss.refreshing(lease), load, loader)
                                         .thenAccept(loaded -> snapshot.meters().count(CacheMeters.Event.REFRESH))
                                 : CompletableFuture.<Void>completedFuture(null)))
                 .whenComplete((done, failure) -> {

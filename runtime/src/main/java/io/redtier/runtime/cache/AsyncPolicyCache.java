@@ -6,14 +6,12 @@ import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,7 +25,6 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     private final Refresher refresher;
     private final CacheMeters meters;
     private final AsyncOperations operations;
-    private final AsyncMisses<T> misses;
     private final AsyncLoads loads;
     private final TagLogs tagLogs;
 
@@ -43,25 +40,19 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         this.refresher = refresher;
         this.meters = meters;
         this.operations = operations;
-        this.misses = new AsyncMisses<>(operations);
         this.loads = new AsyncLoads(operations);
         this.tagLogs = tagLogs;
     }
 
-    /** Creates a view whose misses wait together with those of the cache. */
     private AsyncPolicyCache(AsyncPolicyCache<T> cache, SnapshotSource<T> snapshots) {
         this.name = cache.name;
         this.snapshots = snapshots;
         this.refresher = cache.refresher;
         this.meters = cache.meters;
         this.operations = cache.operations;
-        this.misses = cache.misses;
         this.loads = cache.loads;
         this.tagLogs = cache.tagLogs;
     }
-
-    /** What the cache has for a reader: one of the two. */
-    private record Answer<V>(Lookup<V> found, Miss<V> miss) {}
 
     @Override
     public CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader) {
@@ -69,36 +60,34 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             KeyLength.check("cache", name, key);
             CacheSnapshot<T> snapshot = snapshots.readable();
             if (snapshot == null) {
-                return load(Miss.uncached(snapshots.origin(), null, key, Caller.now()), loader);
+                Miss<T> miss = new Miss<>(snapshots.origin(), null, key, Caller.now());
+                return loads.load(miss, miss::join, loader);
             }
             Lookup<T> near = snapshot.nearHit(key);
             if (near != null) {
                 return CompletableFuture.completedFuture(near);
             }
             Caller caller = Caller.now();
-            return get(snapshot, key, loader, caller, snapshot.maxWait(key, caller));
+            return read(snapshot, key, loader)
+                    .handle((found, failure) -> {
+                        if (found != null) {
+                            return CompletableFuture.completedFuture(found);
+                        }
+                        Miss<T> miss = Miss.of(snapshot, key, caller);
+                        return loads.load(miss, () -> begin(miss, failure), loader);
+                    })
+                    .thenCompose(Function.identity());
         });
     }
 
-    private CompletableFuture<Lookup<T>> get(
-            CacheSnapshot<T> snapshot,
-            String key,
-            AsyncCacheLoader<? extends T> loader,
-            Caller caller,
-            Duration maxWait) {
-        return read(snapshot, key, loader, caller, maxWait)
-                .exceptionally(failure -> withoutRedis(snapshot, key, caller, failure))
-                .thenCompose(answer -> answer.found() == null
-                        ? load(answer.miss(), loader)
-                        : CompletableFuture.completedFuture(answer.found()));
+    /** @param failure of the call to Redis before the miss, or null */
+    private static <T> Miss.Next<T> begin(Miss<T> miss, Throwable failure) {
+        return failure == null ? miss.join() : miss.withoutRedis(AsyncLoads.unavailable(failure));
     }
 
-    private CompletableFuture<Answer<T>> read(
-            CacheSnapshot<T> snapshot,
-            String key,
-            AsyncCacheLoader<? extends T> loader,
-            Caller caller,
-            Duration maxWait) {
+    /** Gives null for a miss. */
+    private CompletableFuture<Lookup<T>> read(
+            CacheSnapshot<T> snapshot, String key, AsyncCacheLoader<? extends T> loader) {
         CacheStore store = snapshot.store(key);
         NearCache.Mark mark = snapshot.mark(key);
         CompletableFuture<Void> generation =
@@ -106,51 +95,40 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         return operations
                 .calls()
                 .read(snapshot.redis(), snapshot.policy().readFrom(), store.valueKey(), store.hash())
-                .thenCombine(generation, (parts, refreshed) -> parts)
-                .thenCompose(parts -> {
+                .thenCombine(generation, (parts, refreshed) -> {
                     Decoded<T> found = snapshot.decode(store, parts);
                     if (found == null) {
-                        return claim(LeasedLoad.of(snapshot, key), caller, maxWait);
+                        return null;
                     }
                     snapshot.keepNear(key, store, mark, found);
                     loads.refreshIfDue(refresher, snapshot, key, found, loader);
-                    return CompletableFuture.completedFuture(new Answer<>(snapshot.hit(found), null));
+                    return snapshot.hit(found);
                 });
-    }
-
-    private CompletableFuture<Answer<T>> claim(LeasedLoad<T> load, Caller caller, Duration maxWait) {
-        return misses.claim(load, maxWait).thenApply(claim -> {
-            if (claim.found() == null) {
-                return new Answer<>(null, Miss.of(load, claim.granted(), caller));
-            }
-            CacheSnapshot<T> snapshot = load.snapshot();
-            snapshot.keepNear(load.key(), load.store(), load.mark(), claim.found());
-            return new Answer<>(snapshot.hit(claim.found()), null);
-        });
-    }
-
-    CompletableFuture<Lookup<T>> load(Miss<T> miss, AsyncCacheLoader<? extends T> loader) {
-        return loads.await(
-                miss,
-                new AsyncLoads.Next<>(
-                        (leader, load) -> loads.lead(leader, load, loader)
-                                .whenComplete((lookup, failure) -> misses.loaded(leader)),
-                        Function.identity(),
-                        () -> get(miss.snapshot(), miss.key(), loader, miss.caller(), Duration.ZERO)));
-    }
-
-    private static <T> Answer<T> withoutRedis(CacheSnapshot<T> snapshot, String key, Caller caller, Throwable failure) {
-        if (AsyncOperations.cause(failure) instanceof RedisUnavailableException e) {
-            snapshot.failIfConfigured(e);
-            Lookup<T> stale = snapshot.stale(key);
-            return new Answer<>(stale, stale == null ? Miss.uncached(snapshot.origin(), snapshot, key, caller) : null);
-        }
-        throw new CompletionException(AsyncOperations.cause(failure));
     }
 
     @Override
     public CompletionStage<CacheSteps.Claim<T>> claim(String key) {
-        return new AsyncClaims<>(snapshots.origin(), snapshots, operations, misses, loads).claim(key);
+        return operations.run(() -> claim(key, Caller.now()), unwanted -> {
+            if (unwanted.lease() != null) {
+                unwanted.lease().release();
+            }
+        });
+    }
+
+    private CompletableFuture<CacheSteps.Claim<T>> claim(String key, Caller caller) {
+        KeyLength.check("cache", name, key);
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        Miss<T> miss = new Miss<>(snapshots.origin(), snapshot, key, caller);
+        if (snapshot != null) {
+            return snapshot.refresh(operations, snapshot.policy().readFrom())
+                    .handle((refreshed, failure) -> loads.claim(miss, () -> begin(miss, failure)))
+                    .thenCompose(Function.identity());
+        }
+        if (snapshots.origin().loads().isLimited()) {
+            return loads.claim(miss, miss::join);
+        }
+        meters.count(CacheMeters.Event.BYPASS);
+        return CompletableFuture.completedFuture(new CacheSteps.Claim<>(null, null));
     }
 
     @Override

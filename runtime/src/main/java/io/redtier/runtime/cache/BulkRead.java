@@ -5,16 +5,15 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.CacheStore.MissAction;
+import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.load.BulkWait;
 import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.redis.ScriptValues;
-import java.time.temporal.ChronoUnit;
+import io.redtier.runtime.load.Turn;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,29 +21,34 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads many keys of one cache and loads the missing ones under leases. It holds no lease while it polls
- * for the leases of others: callers with common keys cannot deadlock. Not thread-safe.
+ * Reads many keys of one cache. It waits while other callers load all its missing keys, and otherwise loads them with one call of
+ * the loader. Not thread-safe.
  */
 final class BulkRead<T> {
     private static final Logger LOG = LoggerFactory.getLogger(BulkRead.class);
 
+    private static final int SMALLER_BATCH = 8;
+
     private final CacheSnapshot<T> snapshot;
     private final Refresher refresher;
     private final BulkCacheLoader<? extends T> loader;
-    private final String owner = CacheSnapshot.newOwner();
     private final Map<String, CacheStore> stores = new HashMap<>();
     private final Map<String, NearCache.Mark> marks = new HashMap<>();
     private final Map<String, Lookup<T>> found = new LinkedHashMap<>();
     private final Caller caller = Caller.now();
 
-    /** The keys whose leases this caller holds. */
-    private final Set<String> leased = new HashSet<>();
+    /** The missing keys whose Redis node has not answered. */
+    private final Set<String> unreachable = new HashSet<>();
 
+    private BulkLeases<T> leases;
     private final CacheVersion version;
 
     BulkRead(CacheSnapshot<T> snapshot, Refresher refresher, BulkCacheLoader<? extends T> loader) {
@@ -60,9 +64,11 @@ final class BulkRead<T> {
         keys.forEach(key -> found.put(key, snapshot.nearHit(key)));
         try {
             read();
-            loadMissing();
         } catch (RedisUnavailableException e) {
             useFallback(missing(), e);
+        }
+        if (found.containsValue(null)) {
+            loadMissing();
         }
         return found;
     }
@@ -70,7 +76,7 @@ final class BulkRead<T> {
     private void useFallback(List<String> keys, RedisUnavailableException e) {
         snapshot.failIfConfigured(e);
         keys.forEach(key -> found.put(key, snapshot.stale(key)));
-        load(keys.stream().filter(key -> found.get(key) == null).toList(), false);
+        unreachable.addAll(keys);
     }
 
     private List<String> missing() {
@@ -96,13 +102,13 @@ final class BulkRead<T> {
     private void read(List<String> asked) {
         Object[] entries = BulkFetch.of(
                 snapshot, asked.stream().map(key -> stores.get(key).valueKey()).toList());
-        List<String> unreachable = new ArrayList<>();
+        List<String> failed = new ArrayList<>();
         RedisUnavailableException reason = null;
         List<FetchedEntry<T>> fetched = new ArrayList<>();
         for (int i = 0; i < entries.length; i++) {
             String key = asked.get(i);
             if (entries[i] instanceof RedisUnavailableException e) {
-                unreachable.add(key);
+                failed.add(key);
                 reason = e;
                 continue;
             }
@@ -118,180 +124,180 @@ final class BulkRead<T> {
             }
         }
         FetchedEntry.keepNear(snapshot, fetched);
-        if (!unreachable.isEmpty()) {
-            useFallback(unreachable, reason);
+        if (!failed.isEmpty()) {
+            useFallback(failed, reason);
         }
     }
 
-    /** Loads the keys for which this caller gets the lease, and polls for the others until {@code maxWait} is over. */
     private void loadMissing() {
-        long deadline = System.nanoTime()
-                + snapshot.policy().stampedeProtection().maxWait().toNanos();
-        boolean waited = false;
-        for (List<String> pending = missing(); !pending.isEmpty(); pending = missing()) {
-            Map<MissAction, List<String>> answers = acquireLeases(pending);
-            if (answers.containsKey(MissAction.LOAD_AND_STORE)) {
-                leased.addAll(answers.get(MissAction.LOAD_AND_STORE));
-                load(answers.get(MissAction.LOAD_AND_STORE), true);
-            }
-            if (answers.containsKey(MissAction.READ_AGAIN)) {
-                read(answers.get(MissAction.READ_AGAIN));
-            }
-            load(answers.getOrDefault(MissAction.LOAD, List.of()), true);
-            if (answers.keySet().equals(Set.of(MissAction.WAIT))) {
-                if (!waited) {
-                    snapshot.meters().count(Event.WAIT);
+        leases = new BulkLeases<>(snapshot, stores, marks, version);
+        AtomicBoolean delayed = new AtomicBoolean();
+        Runnable countDelay = () -> snapshot.meters().count(Event.WAIT, delayed.getAndSet(true) ? 0 : 1);
+        try (BulkWait wait = snapshot.origin().loads().bulk(caller, countDelay)) {
+            join(wait, missing());
+            boolean alone = false;
+            boolean waited = false;
+            while (found.containsValue(null)) {
+                Map<String, Turn> turns = wait.take();
+                if (turns.isEmpty() && !alone && wait.await()) {
                     waited = true;
-                }
-                if (pending.stream()
-                                .anyMatch(key -> snapshot.maxWait(key, caller).isZero())
-                        || !LeasedLoad.pauseUntil(deadline)) {
-                    load(missing(), true);
+                } else if (turns.isEmpty() || alone) {
+                    load(wait, waited);
+                } else {
+                    alone = carryOut(turns, wait);
                 }
             }
+        } finally {
+            leases.release();
         }
     }
 
-    /** Requests leases, and groups the keys by what to do next. Values that were stored meanwhile count as found. */
-    private Map<MissAction, List<String>> acquireLeases(List<String> keys) {
-        long longest = BatchSizer.MAX_BYTES / keys.size();
-        List<Object> replies = run(
-                CacheStore.LEASE,
-                keys,
-                store -> store.leaseCall(
-                        owner,
-                        snapshot.lease(),
-                        snapshot.isExclusive(),
-                        snapshot.generations().current(),
-                        longest));
-        Map<MissAction, List<String>> answers = new EnumMap<>(MissAction.class);
-        List<FetchedEntry<T>> fetched = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            String key = keys.get(i);
-            CacheStore.LeaseReply reply = CacheStore.LeaseReply.of(replies.get(i));
-            Decoded<T> entry = snapshot.decode(stores.get(key), reply.parts());
-            if (entry != null) {
-                snapshot.meters().count(Event.STAMPEDE_AVERTED);
-                fetched.add(new FetchedEntry<>(key, stores.get(key), marks.get(key), entry));
-                found.put(key, snapshot.hit(entry));
+    private void join(BulkWait wait, Collection<String> keys) {
+        Map<String, Boolean> polls = new LinkedHashMap<>();
+        keys.stream().filter(key -> found.get(key) == null).forEach(key -> polls.put(key, !unreachable.contains(key)));
+        wait.join(polls);
+    }
+
+    /** Returns whether this caller has to load a key. */
+    private boolean carryOut(Map<String, Turn> turns, BulkWait wait) {
+        Map<String, Turn.Ask> asks = new LinkedHashMap<>();
+        Map<String, Turn.Found> stored = new LinkedHashMap<>();
+        List<String> again = new ArrayList<>();
+        boolean alone = false;
+        for (Map.Entry<String, Turn> entry : turns.entrySet()) {
+            String key = entry.getKey();
+            if (entry.getValue() instanceof Turn.Ask ask) {
+                asks.put(key, ask);
+            } else if (entry.getValue() instanceof Turn.Found value) {
+                stored.put(key, value);
+                again.add(key);
+            } else if (entry.getValue() instanceof Turn.Unavailable unavailable) {
+                useFallback(List.of(key), unavailable.cause());
+                again.add(key);
+            } else {
+                found.put(key, snapshot.origin().outcome(snapshot, key, entry.getValue()));
+                alone |= found.get(key) == null;
             }
-            answers.computeIfAbsent(reply.action(), action -> new ArrayList<>()).add(key);
         }
-        FetchedEntry.keepNear(snapshot, fetched);
+        try {
+            take(stored.keySet(), key -> FoundValue.copy(stored.get(key), snapshot, stores.get(key)));
+            acquire(asks.keySet(), (key, turn) -> asks.remove(key).finish(turn))
+                    .forEach((key, answer) -> wait.expect(key, asks.remove(key).reply(answer)));
+        } catch (RedisUnavailableException e) {
+            // One of several Redis nodes may have failed, so the other callers of these keys ask for themselves.
+            asks.values().forEach(ask -> ask.finish(null));
+            useFallback(List.copyOf(asks.keySet()), e);
+            again.addAll(asks.keySet());
+        }
+        join(wait, again);
+        return alone;
+    }
+
+    /** Requests leases, and takes the values that were stored meanwhile. Returns the answers for the other keys. */
+    private Map<String, LeaseAnswer> acquire(Collection<String> keys, BiConsumer<String, Turn> onFound) {
+        Map<String, LeaseAnswer> answers = new LinkedHashMap<>();
+        List<String> open = List.copyOf(keys);
+        // Smaller batches get the values that were too long. Other values without an answer were invalid.
+        for (int batch = open.size(); !open.isEmpty(); batch = Math.max(1, batch / SMALLER_BATCH)) {
+            for (int from = 0; from < open.size(); from += batch) {
+                Map<String, LeaseReply> replies =
+                        leases.acquire(open.subList(from, Math.min(open.size(), from + batch)));
+                replies.forEach((key, reply) -> answers.compute(key, (same, earlier) -> reply.answer()));
+                take(
+                                replies.keySet(),
+                                key -> snapshot.decode(
+                                        stores.get(key), replies.get(key).parts()))
+                        .forEach(entry -> onFound.accept(
+                                entry.key(),
+                                new Turn.Found(new FoundValue(
+                                        replies.get(entry.key()).parts(), snapshot.codec(), entry.value()))));
+            }
+            open = open.stream()
+                    .filter(key -> found.get(key) == null && !answers.containsKey(key))
+                    .toList();
+        }
         return answers;
     }
 
-    /** @param redisAnswers whether Redis is asked again after a wait */
-    private void load(List<String> keys, boolean redisAnswers) {
-        try {
-            new BulkLoads<>(snapshot.origin(), snapshot, caller, found).run(keys, (batch, load, waited) -> {
-                if (waited && redisAnswers) {
-                    renewLeases(batch);
-                }
-                load(batch.stream().filter(key -> found.get(key) == null).toList(), load);
-            });
-        } finally {
-            if (!leased.isEmpty()) {
-                release(List.copyOf(leased));
-                leased.clear();
+    /** Takes the values that other callers have loaded; {@code values} gives null for a key that has none. */
+    private List<FetchedEntry<T>> take(Collection<String> keys, Function<String, Decoded<T>> values) {
+        List<FetchedEntry<T>> fetched = keys.stream()
+                .map(key -> new FetchedEntry<>(key, stores.get(key), marks.get(key), values.apply(key)))
+                .filter(entry -> entry.value() != null)
+                .toList();
+        fetched.forEach(entry -> found.put(entry.key(), snapshot.averted(entry.value())));
+        FetchedEntry.keepNear(snapshot, fetched);
+        return fetched;
+    }
+
+    /** Loads all keys that are still missing. */
+    private void load(BulkWait wait, boolean waited) {
+        CompletableFuture<Turn> start = wait.load(Set.copyOf(missing()));
+        boolean renews = waited || !start.isDone();
+        Turn turn = snapshot.origin().loads().await(start, caller);
+        if (!(turn instanceof Load load)) {
+            if (!Thread.currentThread().isInterrupted()) {
+                wait.rejected(turn);
             }
+            missing().forEach(key -> found.put(key, snapshot.origin().outcome(snapshot, key, turn)));
+            return;
+        }
+        try {
+            try {
+                if (renews) {
+                    renewLeases();
+                }
+                query(missing(), load);
+            } finally {
+                load.freeSlot();
+                leases.release();
+            }
+            load.share(key -> SharedValue.of(
+                    snapshot,
+                    key,
+                    found.get(key).value(),
+                    leases.hasStored(key) || found.get(key).isHit()));
+        } catch (Throwable e) {
+            load.fail(e);
+            throw e;
         }
     }
 
-    private void renewLeases(Set<String> keys) {
+    private void renewLeases() {
         try {
-            List<String> granted = acquireLeases(List.copyOf(keys)).getOrDefault(MissAction.LOAD_AND_STORE, List.of());
-            leased.removeAll(keys);
-            leased.addAll(granted);
+            acquire(missing().stream().filter(key -> !unreachable.contains(key)).toList(), (key, value) -> {});
         } catch (RedisUnavailableException e) {
             LOG.debug("cache \"{}\" could not renew its load leases", snapshot.name(), e);
         }
     }
 
-    /** Calls the loader, and stores the values whose leases are held. */
-    private void load(List<String> keys, Load load) {
+    private void query(List<String> keys, Load load) {
         if (keys.isEmpty()) {
             return;
         }
-        List<String> storable = keys.stream().filter(leased::contains).toList();
-        snapshot.meters().count(Event.BYPASS, keys.size() - storable.size());
+        snapshot.meters().count(Event.BYPASS, (int)
+                keys.stream().filter(key -> !leases.holds(key)).count());
         long start = System.nanoTime();
         Map<String, T> values =
                 load.call(() -> LoaderCalls.loadAll(snapshot.name(), new LinkedHashSet<>(keys), loader));
         load.freeSlot();
-        values.forEach((key, value) ->
-                found.put(key, new Lookup<>(value, leased.contains(key) ? Source.LOADED : Source.BYPASS)));
-        if (storable.isEmpty()) {
-            return;
-        }
-        int millis = snapshot.meters().loaded(System.nanoTime() - start);
-        snapshot.meters().count(Event.BULK_MISS, storable.size() - 1);
-        Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
-        for (String key : storable) {
-            EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
-                    snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
-            if (encoded != null) {
-                toStore.put(key, encoded);
-            }
-        }
-        leased.removeAll(toStore.keySet());
-        store(toStore);
-    }
-
-    private void store(Map<String, EncodedEntry<T>> toStore) {
-        try {
-            for (List<String> keys : BatchSizer.split(
-                    toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
-                store(keys, toStore);
-            }
-        } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" could not store loaded values", snapshot.name(), e);
-        }
-    }
-
-    private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
-        List<ScriptBatch.Call> calls = keys.stream()
-                .map(key -> stores.get(key)
-                        .storeCall(
-                                owner,
-                                toStore.get(key).parts(),
-                                toStore.get(key).ttl()))
-                .toList();
-        List<Object> replies = ScriptBatch.run(snapshot.redis(), CacheStore.STORE, calls);
-        for (int i = 0; i < keys.size(); i++) {
-            String key = keys.get(i);
-            if (ScriptValues.isOne(replies.get(i))) {
-                snapshot.batchSizer().record(EncodedEntry.size(toStore.get(key).parts()));
-                snapshot.keepNear(key, marks.get(key), toStore.get(key));
-            } else {
-                snapshot.meters().count(Event.DISCARDED);
-            }
-        }
-    }
-
-    private void release(List<String> keys) {
-        try {
-            LeasedLoad.uninterrupted(() -> run(CacheStore.RELEASE, keys, store -> store.releaseCall(owner)));
-        } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" could not release its load leases; they will expire", snapshot.name(), e);
-        }
-    }
-
-    private List<Object> run(Script script, List<String> keys, Function<CacheStore, ScriptBatch.Call> call) {
-        return ScriptBatch.run(
-                snapshot.redis(),
-                script,
-                keys.stream().map(stores::get).map(call).toList());
+        keys.forEach(key ->
+                found.put(key, new Lookup<>(values.get(key), leases.holds(key) ? Source.LOADED : Source.BYPASS)));
+        leases.store(keys, values, System.nanoTime() - start);
     }
 
     /** Loads the values of a cache that is not active. */
     static <T> Map<String, Lookup<T>> bypass(Origin origin, List<String> keys, BulkCacheLoader<? extends T> loader) {
         Map<String, Lookup<T>> loaded = new LinkedHashMap<>();
-        new BulkLoads<>(origin, null, Caller.now(), loaded).run(keys, (batch, load, waited) -> {
-            origin.meters().count(Event.BYPASS, batch.size());
-            load.call(() -> LoaderCalls.<T>loadAll(origin.cache(), new LinkedHashSet<>(batch), loader))
+        Set<String> distinct = new LinkedHashSet<>(keys);
+        if (!distinct.isEmpty()) {
+            new GatedCalls(origin, null)
+                    .call(() -> {
+                        origin.meters().count(Event.BYPASS, distinct.size());
+                        return LoaderCalls.<T>loadAll(origin.cache(), distinct, loader);
+                    })
                     .forEach((key, value) -> loaded.put(key, new Lookup<>(value, Source.BYPASS)));
-        });
+        }
         return loaded;
     }
 }

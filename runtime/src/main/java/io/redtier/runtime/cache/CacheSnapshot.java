@@ -10,7 +10,6 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.recording.CacheTap;
@@ -163,13 +162,6 @@ record CacheSnapshot<T>(
         return policy.stampedeProtection().lease();
     }
 
-    /** Returns how long a caller waits for the holder of a key's lease. */
-    Duration maxWait(String key, Caller caller) {
-        return origin.loads().mayBlockHolder(key, caller)
-                ? Duration.ZERO
-                : policy.stampedeProtection().maxWait();
-    }
-
     boolean isExclusive() {
         // Nobody should wait for a value that will not be stored.
         return policy.overBudget() == null
@@ -219,6 +211,12 @@ record CacheSnapshot<T>(
     Lookup<T> hit(Decoded<T> found) {
         meters().count(found.value() == null ? Event.NEGATIVE_HIT : Event.HIT);
         return lookup(found);
+    }
+
+    /** Counts a miss that got the value which another caller has stored. */
+    Lookup<T> averted(Decoded<T> found) {
+        meters().count(Event.STAMPEDE_AVERTED);
+        return hit(found);
     }
 
     static <V> Lookup<V> lookup(Decoded<V> found) {

@@ -4,6 +4,7 @@ import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection;
@@ -12,10 +13,12 @@ import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.tag.TagLog;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads and writes one cache entry in Redis: the value, and the lease to load it. Each method is one round trip.
@@ -43,38 +46,38 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
     private static final String NOBODY = "";
     private static final String NOWHERE = "";
 
-    /** What the caller is to do after a miss; the scripts reply its ordinal. */
-    enum MissAction {
-        /** Another caller loads the value or writes its origin. */
-        WAIT,
-        /** The value has been stored meanwhile. */
-        READ,
-        LOAD_AND_STORE,
-        /** Load without storing: another caller writes the origin. */
-        LOAD,
-        /** The value is too long for this reply. */
-        READ_AGAIN
-    }
-
     /**
      * The reply to a request for a lease.
      *
-     * @param parts the value, if it has been stored meanwhile; else empty
+     * @param parts the value, if it has been stored meanwhile and is not too long; else empty
+     * @param answer null if there is a value
      */
-    record LeaseReply(List<byte[]> parts, MissAction action) {
+    record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
+
+        /** See {@code cache_lease.lua}. */
         @SuppressWarnings("unchecked")
         static LeaseReply of(Object reply) {
             List<?> list = (List<?>) reply;
-            MissAction action = MissAction.values()[Math.toIntExact((Long) list.get(0))];
-            if (action != MissAction.READ) {
-                return new LeaseReply(List.of(), action);
-            }
-            return new LeaseReply(
-                    list.get(1) instanceof byte[] string ? List.of(string) : (List<byte[]>) list.get(1), action);
+            return switch (Math.toIntExact((Long) list.get(0))) {
+                case 0 ->
+                    new LeaseReply(List.of(), held(new String((byte[]) list.get(1), StandardCharsets.UTF_8), (Long)
+                            list.get(2)));
+                case 1 ->
+                    new LeaseReply(
+                            list.get(1) instanceof byte[] string ? List.of(string) : (List<byte[]>) list.get(1), null);
+                case 2 -> new LeaseReply(List.of(), new LeaseAnswer.Granted());
+                case 3 -> new LeaseReply(List.of(), new LeaseAnswer.Denied());
+                default -> new LeaseReply(List.of(), null);
+            };
+        }
+
+        private static LeaseAnswer held(String owner, long millisLeft) {
+            return new LeaseAnswer.Held(
+                    owner.startsWith("l") ? owner : null, TimeUnit.MILLISECONDS.toNanos(millisLeft));
         }
 
         boolean granted() {
-            return action == MissAction.LOAD_AND_STORE;
+            return answer instanceof LeaseAnswer.Granted;
         }
     }
 

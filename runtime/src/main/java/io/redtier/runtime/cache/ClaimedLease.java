@@ -11,24 +11,21 @@ public final class ClaimedLease<T> implements CacheLease<T> {
     private final Miss<T> miss;
     private final Load load;
     private final CacheLease<T> inRedis;
-    private final Runnable onEnd;
 
-    private ClaimedLease(Miss<T> miss, Load load, CacheLease<T> inRedis, Runnable onEnd) {
+    private ClaimedLease(Miss<T> miss, Load load, CacheLease<T> inRedis) {
         this.miss = miss;
         this.load = load;
         this.inRedis = inRedis;
-        this.onEnd = onEnd;
     }
 
     /** @param background whether no caller waits for the value, so that the load counts as a refresh */
-    static <T> ClaimedLease<T> of(Miss<T> miss, Load load, boolean background, Runnable onEnd) {
+    static <T> ClaimedLease<T> of(Miss<T> miss, Load load, boolean background) {
         load.expireAfterLease();
         if (!miss.granted()) {
             miss.origin().meters().count(CacheMeters.Event.BYPASS);
-            return new ClaimedLease<>(miss, load, null, onEnd);
+            return new ClaimedLease<>(miss, load, null);
         }
-        return new ClaimedLease<>(
-                miss, load, new PolicySteps.HeldLease<>(miss.lease(), background, System.nanoTime()), onEnd);
+        return new ClaimedLease<>(miss, load, new HeldLease<>(miss.lease(), background, System.nanoTime(), true));
     }
 
     /** Returns whether only this process knows the lease, so that the value is not stored. */
@@ -45,7 +42,6 @@ public final class ClaimedLease<T> implements CacheLease<T> {
             return stored;
         } finally {
             load.abandon();
-            onEnd.run();
         }
     }
 
@@ -80,13 +76,12 @@ public final class ClaimedLease<T> implements CacheLease<T> {
             }
         } finally {
             outcome.run();
-            onEnd.run();
         }
     }
 
     @Override
     public CacheLease<T> tagged(Collection<String> tags) {
-        return inRedis == null ? this : new ClaimedLease<>(miss, load, inRedis.tagged(tags), onEnd);
+        return inRedis == null ? this : new ClaimedLease<>(miss, load, inRedis.tagged(tags));
     }
 
     @Override

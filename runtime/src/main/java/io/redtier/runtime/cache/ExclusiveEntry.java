@@ -4,14 +4,14 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Writes an entry only if there is no usable one. The lease of the key makes one of all concurrent callers the writer. */
 public final class ExclusiveEntry {
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long PAUSE_MILLIS = 10;
     /** Lets the lease of a process that has died expire. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
@@ -53,7 +53,7 @@ public final class ExclusiveEntry {
             if (found != null) {
                 return found;
             }
-        } while (System.nanoTime() - deadline < 0 && LeasedLoad.pauseUntil(System.nanoTime() + PAUSE_NANOS));
+        } while (System.nanoTime() - deadline < 0 && Sleep.forMillis(PAUSE_MILLIS));
         boolean unused = diverted.getAsBoolean();
         return null;
     }

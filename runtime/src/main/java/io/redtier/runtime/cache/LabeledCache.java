@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /**
  * The entries of one cache in their encoded form, for the integrations with frameworks. The caller decodes an entry and
@@ -163,32 +164,21 @@ public final class LabeledCache {
         if (near != null) {
             return CompletableFuture.completedFuture(near);
         }
-        Caller caller = Caller.now();
+        Miss<LabeledEntry> miss = new Miss<>(snapshots.origin(), snapshot, key, Caller.now());
         if (snapshot == null) {
-            return load(Miss.uncached(snapshots.origin(), null, key, caller), loader);
+            return load(miss, miss::join, loader);
         }
-        LeasedLoad<LabeledEntry> load;
-        CacheStore.MissAction action;
         try {
             Decoded<LabeledEntry> found = read(snapshot, key, snapshot.policy().readFrom());
             if (found != null) {
                 refreshIfDue(snapshot, key, found, loader);
                 return CompletableFuture.completedFuture(lookup(found));
             }
-            load = LeasedLoad.of(snapshot, key);
-            action = load.tryAcquire().action();
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
-            Lookup<LabeledEntry> stale = snapshot.stale(key);
-            return stale == null
-                    ? load(Miss.uncached(snapshot.origin(), snapshot, key, caller), loader)
-                    : CompletableFuture.completedFuture(stale);
+            return load(miss, () -> miss.withoutRedis(e), loader);
         }
-        return switch (action) {
-            case LOAD_AND_STORE -> load(Miss.of(load, true, caller), loader);
-            case LOAD -> load(Miss.of(load, false, caller), loader);
-            case WAIT, READ, READ_AGAIN -> async.get(key, loader);
-        };
+        return load(miss, miss::joinAndAsk, loader);
     }
 
     private void refreshIfDue(
@@ -206,7 +196,7 @@ public final class LabeledCache {
             LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
             if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
                 started = true;
-                Future<?> unused = loads.lead(Miss.of(lease, true, Caller.now()), load, loader)
+                Future<?> unused = loads.lead(Miss.refreshing(lease), load, loader)
                         .whenComplete((loaded, failure) -> {
                             if (failure == null) {
                                 meters.count(Event.REFRESH);
@@ -225,8 +215,9 @@ public final class LabeledCache {
         }
     }
 
-    private CompletionStage<Lookup<LabeledEntry>> load(Miss<LabeledEntry> miss, AsyncCacheLoader<LabeledEntry> loader) {
-        return operations.run(() -> async.load(miss, loader));
+    private CompletionStage<Lookup<LabeledEntry>> load(
+            Miss<LabeledEntry> miss, Supplier<Miss.Next<LabeledEntry>> first, AsyncCacheLoader<LabeledEntry> loader) {
+        return operations.run(() -> loads.load(miss, first, loader));
     }
 
     /** Begins a load that neither waits for others nor makes them wait. */

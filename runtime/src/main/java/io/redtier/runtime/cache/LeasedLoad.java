@@ -2,13 +2,10 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,15 +27,18 @@ record LeasedLoad<T>(
         CacheVersion version,
         NearCache.Mark mark) {
     private static final Logger LOG = LoggerFactory.getLogger(LeasedLoad.class);
-    private static final long MIN_PAUSE_MILLIS = 50;
-    private static final long MAX_PAUSE_MILLIS = 100;
-
-    /** A value that another caller loaded, or the lease to load it, or neither. */
-    record Claim<V>(Decoded<V> found, boolean granted) {}
 
     static <T> LeasedLoad<T> of(CacheSnapshot<T> snapshot, String key) {
-        return new LeasedLoad<>(
-                snapshot, key, snapshot.store(key), CacheSnapshot.newOwner(), snapshot.version(), snapshot.mark(key));
+        return of(snapshot, key, CacheSnapshot.newOwner());
+    }
+
+    static <T> LeasedLoad<T> of(CacheSnapshot<T> snapshot, String key, String owner) {
+        return new LeasedLoad<>(snapshot, key, snapshot.store(key), owner, snapshot.version(), snapshot.mark(key));
+    }
+
+    /** Returns a load whose lease excludes no other. The scripts recognize it by the start of its owner. */
+    static <T> LeasedLoad<T> shared(CacheSnapshot<T> snapshot, String key) {
+        return of(snapshot, key, "ls" + UUID.randomUUID());
     }
 
     /** Returns the same load under the lease of another owner. */
@@ -49,35 +49,6 @@ record LeasedLoad<T>(
     /** Returns the same load for a value that also gets these tags. */
     LeasedLoad<T> tagged(Collection<String> tags) {
         return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark);
-    }
-
-    /**
-     * Waits until the value appears, the caller may load, or {@code maxWait} is over.
-     *
-     * @throws RedisUnavailableException if Redis is
-     */
-    Claim<T> claim(Duration maxWait) {
-        long deadline = System.nanoTime() + maxWait.toNanos();
-        for (boolean waited = false; ; waited = true) {
-            CacheStore.LeaseReply reply = tryAcquire();
-            Decoded<T> found = snapshot.decode(store, reply.parts());
-            if (found != null || reply.granted() || reply.action() == CacheStore.MissAction.LOAD) {
-                if (found != null) {
-                    snapshot.meters().count(Event.STAMPEDE_AVERTED);
-                }
-                return new Claim<>(found, reply.granted());
-            }
-            if (!reply.parts().isEmpty()) {
-                // Unreadable and deleted by now, or invalidated by a tag: ask again immediately, for the lease.
-                continue;
-            }
-            if (!waited) {
-                snapshot.meters().count(Event.WAIT);
-            }
-            if (!pauseUntil(deadline)) {
-                return new Claim<>(null, false);
-            }
-        }
     }
 
     /** Tries once to get the lease. */
@@ -170,19 +141,5 @@ record LeasedLoad<T>(
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    /** The pause between two polls, in ms. */
-    static long pauseMillis() {
-        return ThreadLocalRandom.current().nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS + 1);
-    }
-
-    /** Pauses between two polls; false if the deadline has passed or the thread was interrupted. */
-    static boolean pauseUntil(long deadline) {
-        long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        if (left <= 0) {
-            return false;
-        }
-        return Sleep.forMillis(Math.min(left, pauseMillis()));
     }
 }

@@ -4,105 +4,195 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
-import io.redtier.runtime.load.Waiter;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
- * A read that needs the origin. It waits for its turn, and then loads the value, unless it gets that of another caller.
- *
- * @param snapshot null if the cache is not active
- * @param lease    the attempt to get the key's lease; null if Redis was not asked or did not answer
- * @param granted  whether the caller holds that lease
+ * One caller that has missed one key. It carries out the turns that {@link io.redtier.runtime.load.CacheLoads} gives it, until
+ * it has a result or a load. {@link #load} does so in the caller's thread, and {@link AsyncLoads} without one. For one thread
+ * at a time.
  */
-record Miss<T>(
-        Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller, LeasedLoad<T> lease, boolean granted) {
+final class Miss<T> {
 
-    /** Returns a miss whose value is not stored. */
-    static <T> Miss<T> uncached(Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller) {
-        return new Miss<>(origin, snapshot, key, caller, null, false);
+    private final Origin origin;
+
+    /** Null if the cache is not active. */
+    private final CacheSnapshot<T> snapshot;
+
+    private final String key;
+    private final Caller caller;
+
+    /** The latest attempt to get the key's lease; null if Redis is not asked. */
+    private LeasedLoad<T> lease;
+
+    private boolean granted;
+    private volatile boolean delayed;
+
+    /** How a miss continues: one of the two is null. */
+    record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {}
+
+    Miss(Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller) {
+        this.origin = origin;
+        this.snapshot = snapshot;
+        this.key = key;
+        this.caller = caller;
     }
 
-    static <T> Miss<T> of(LeasedLoad<T> lease, boolean granted, Caller caller) {
-        return new Miss<>(lease.snapshot().origin(), lease.snapshot(), lease.key(), caller, lease, granted);
+    static <T> Miss<T> of(CacheSnapshot<T> snapshot, String key, Caller caller) {
+        return new Miss<>(snapshot.origin(), snapshot, key, caller);
     }
 
-    CompletableFuture<Turn> turn() {
+    /** Returns the miss of a refresh, which holds the lease. */
+    static <T> Miss<T> refreshing(LeasedLoad<T> lease) {
+        Miss<T> miss = of(lease.snapshot(), lease.key(), Caller.now());
+        miss.lease = lease;
+        miss.granted = true;
+        return miss;
+    }
+
+    /** Begins the wait. */
+    Next<T> join() {
         if (snapshot == null) {
             return alone();
         }
-        Waiter.Kind kind = granted ? Waiter.Kind.LEASED : lease == null ? Waiter.Kind.UNCACHED : Waiter.Kind.OUTWAITED;
-        return origin.loads().join(key, caller, kind);
+        nextAttempt();
+        return new Next<>(null, origin.loads().join(key, caller, true, this::countDelay));
     }
 
-    CompletableFuture<Turn> alone() {
-        return origin.loads().alone(caller);
+    /** Continues as the policy says for a Redis that is unavailable. */
+    Next<T> withoutRedis(RedisUnavailableException cause) {
+        lease = null;
+        granted = false;
+        snapshot.failIfConfigured(cause);
+        Lookup<T> stale = snapshot.stale(key);
+        return new Next<>(stale, stale == null ? origin.loads().join(key, caller, false, null) : null);
     }
 
-    /** See {@link Origin#outcome}. */
-    Lookup<T> outcome(Turn turn) {
-        return origin.outcome(snapshot, key, turn);
+    private Next<T> alone() {
+        return new Next<>(null, origin.loads().alone(caller));
     }
 
-    /** Returns the attempt to repeat after a wait, during which the lease may have expired or the value may have been stored. */
+    private void countDelay() {
+        delayed = true;
+        origin.meters().count(Event.WAIT);
+    }
+
+    /** Prepares a request for the lease, with what this process now knows about invalidations. */
     LeasedLoad<T> nextAttempt() {
-        return LeasedLoad.of(snapshot, key).ownedBy(lease.owner());
+        lease = LeasedLoad.of(snapshot, key, lease == null ? CacheSnapshot.newOwner() : lease.owner());
+        return lease;
     }
 
-    /** Ends a load whose value was found in Redis just before it would have started. */
-    Lookup<T> found(Load load, Decoded<T> found) {
-        share(load, found.value(), true);
-        origin.meters().count(Event.STAMPEDE_AVERTED);
-        return snapshot.hit(found);
+    /** Begins the wait, and asks Redis in the caller's thread unless another caller does. */
+    Next<T> joinAndAsk() {
+        Next<T> next = join();
+        return next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
     }
 
-    void share(Load load, T value, boolean cached) {
-        load.share(same -> SharedValue.of(snapshot, key, value, cached));
+    private Next<T> ask(Turn.Ask ask) {
+        return asked(ask, () -> nextAttempt().tryAcquire());
     }
 
-    /** Blocks until the value is loaded; null if the caller is to read the cache again. */
-    Lookup<T> load(CacheLoader<? extends T> loader) {
+    /** @param redis gives the reply to {@link #nextAttempt}, or throws its failure */
+    Next<T> asked(Turn.Ask ask, Supplier<LeaseReply> redis) {
+        LeaseReply reply;
+        Decoded<T> found;
+        try {
+            reply = redis.get();
+            found = decode(reply);
+        } catch (RedisUnavailableException e) {
+            ask.finish(Thread.currentThread().isInterrupted() ? null : new Turn.Unavailable(e));
+            return withoutRedis(e);
+        } catch (Throwable e) {
+            ask.finish(null);
+            throw e;
+        }
+        if (found != null) {
+            ask.finish(new Turn.Found(new FoundValue(reply.parts(), snapshot.codec(), found)));
+            return new Next<>(hit(found), null);
+        }
+        // Without an answer, the value was unreadable and is deleted by now, or a tag has invalidated it.
+        return new Next<>(
+                null, reply.answer() == null ? CompletableFuture.completedFuture(ask) : ask.reply(reply.answer()));
+    }
+
+    private Decoded<T> decode(LeaseReply reply) {
+        granted = reply.granted();
+        return snapshot.decode(lease.store(), reply.parts());
+    }
+
+    /** Continues after a turn that needs no I/O. */
+    Next<T> after(Turn turn) {
+        if (turn instanceof Turn.Unavailable unavailable) {
+            return withoutRedis(unavailable.cause());
+        }
+        if (turn instanceof Turn.Found stored) {
+            try {
+                Decoded<T> found = FoundValue.copy(stored, snapshot, lease.store());
+                return found == null ? join() : new Next<>(hit(found), null);
+            } catch (RedisUnavailableException e) {
+                return withoutRedis(e);
+            }
+        }
+        Lookup<T> outcome = origin.outcome(snapshot, key, turn);
+        return outcome == null ? alone() : new Next<>(outcome, null);
+    }
+
+    private Lookup<T> hit(Decoded<T> found) {
+        snapshot.keepNear(key, lease.store(), lease.mark(), found);
+        // A claim also finds absences that were cached long before.
+        return delayed || found.value() != null ? snapshot.averted(found) : snapshot.hit(found);
+    }
+
+    /**
+     * Takes the reply to a last request before a load that had to wait: the lease may have expired meanwhile.
+     *
+     * @return the value if it has been stored by now, which ends the load; otherwise null
+     */
+    Lookup<T> renewed(Load load, Supplier<LeaseReply> redis) {
+        try {
+            Decoded<T> found = decode(redis.get());
+            if (found == null) {
+                return null;
+            }
+            share(load, found.value(), true);
+            return hit(found);
+        } catch (RedisUnavailableException e) {
+            lease.notStored(e);
+            return null;
+        } catch (Throwable e) {
+            load.abandon();
+            throw e;
+        }
+    }
+
+    /** Blocks until the caller has a value. */
+    Lookup<T> load(Next<T> first, CacheLoader<? extends T> loader) {
         boolean leading = false;
         try {
-            for (CompletableFuture<Turn> next = turn(); ; next = alone()) {
-                boolean waited = !next.isDone();
-                Turn turn = origin.loads().await(next, caller);
+            Next<T> next = first;
+            while (next.result() == null) {
+                boolean waited = !next.turn().isDone();
+                Turn turn = origin.loads().await(next.turn(), caller);
                 if (turn instanceof Load load) {
                     leading = true;
-                    return waited && lease != null ? leadAfterWait(load, loader) : lead(load, loader);
+                    Lookup<T> found = waited && lease != null
+                            ? renewed(load, () -> nextAttempt().tryAcquire())
+                            : null;
+                    return found == null ? lead(load, loader) : found;
                 }
-                Lookup<T> outcome = outcome(turn);
-                if (outcome != null || turn == Turn.Retry.READ_AGAIN) {
-                    return outcome;
-                }
+                next = turn instanceof Turn.Ask ask ? ask(ask) : after(turn);
             }
+            return next.result();
         } finally {
             if (granted && !leading) {
                 lease.release();
             }
-        }
-    }
-
-    private Lookup<T> leadAfterWait(Load load, CacheLoader<? extends T> loader) {
-        try {
-            Miss<T> current = this;
-            try {
-                LeasedLoad<T> attempt = nextAttempt();
-                CacheStore.LeaseReply reply = attempt.tryAcquire();
-                Decoded<T> found = snapshot.decode(attempt.store(), reply.parts());
-                if (found != null) {
-                    return found(load, found);
-                }
-                current = of(attempt, reply.granted(), caller);
-            } catch (RedisUnavailableException e) {
-                lease.notStored(e);
-            }
-            return current.lead(load, loader);
-        } finally {
-            load.abandon();
         }
     }
 
@@ -137,5 +227,25 @@ record Miss<T>(
 
     Lookup<T> loaded(T value) {
         return new Lookup<>(value, granted ? Lookup.Source.LOADED : Lookup.Source.BYPASS);
+    }
+
+    void share(Load load, T value, boolean cached) {
+        load.share(same -> SharedValue.of(snapshot, key, value, cached));
+    }
+
+    Origin origin() {
+        return origin;
+    }
+
+    String key() {
+        return key;
+    }
+
+    LeasedLoad<T> lease() {
+        return lease;
+    }
+
+    boolean granted() {
+        return granted;
     }
 }

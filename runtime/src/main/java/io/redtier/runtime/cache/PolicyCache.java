@@ -22,7 +22,6 @@ import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.KeyLength;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,26 +92,15 @@ public final class PolicyCache<T> implements Cache<T> {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
-            return Miss.<T>uncached(snapshots.origin(), null, key, Caller.now()).load(loader);
+            Miss<T> miss = new Miss<>(snapshots.origin(), null, key, Caller.now());
+            return miss.load(miss.join(), loader);
         }
         Lookup<T> near = snapshot.nearHit(key);
         if (near != null) {
             return near;
         }
         Caller caller = Caller.now();
-        Lookup<T> found = read(snapshot, key, loader, caller, snapshot.maxWait(key, caller));
-        while (found == null) {
-            found = read(snapshot, key, loader, caller, Duration.ZERO);
-        }
-        return found;
-    }
-
-    /** Returns null if the caller is to read again. */
-    private Lookup<T> read(
-            CacheSnapshot<T> snapshot, String key, CacheLoader<? extends T> loader, Caller caller, Duration maxWait) {
         CacheStore store = snapshot.store(key);
-        LeasedLoad<T> load;
-        LeasedLoad.Claim<T> claim;
         try {
             NearCache.Mark mark = snapshot.mark(key);
             Decoded<T> found = snapshot.decode(store, snapshot.read(store));
@@ -121,20 +109,12 @@ public final class PolicyCache<T> implements Cache<T> {
                 refresher.refreshIfDue(snapshot, key, found, loader);
                 return snapshot.hit(found);
             }
-            load = LeasedLoad.of(snapshot, key);
-            claim = load.claim(maxWait);
         } catch (RedisUnavailableException e) {
-            snapshot.failIfConfigured(e);
-            Lookup<T> stale = snapshot.stale(key);
-            return stale == null
-                    ? Miss.uncached(snapshot.origin(), snapshot, key, caller).load(loader)
-                    : stale;
+            Miss<T> miss = Miss.of(snapshot, key, caller);
+            return miss.load(miss.withoutRedis(e), loader);
         }
-        if (claim.found() != null) {
-            snapshot.keepNear(key, store, load.mark(), claim.found());
-            return snapshot.hit(claim.found());
-        }
-        return Miss.of(load, claim.granted(), caller).load(loader);
+        Miss<T> miss = Miss.of(snapshot, key, caller);
+        return miss.load(miss.join(), loader);
     }
 
     @Override

@@ -11,18 +11,16 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
-import io.redtier.runtime.document.TagNames;
 import io.redtier.runtime.load.CacheLoads;
-import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.runtime.redis.PipelinedCalls;
-import io.redtier.runtime.tag.EntryTags;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -226,16 +224,49 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public Claim<T> claim(String key) {
+        return ask(key, false).claim();
+    }
+
+    /** @param answer what to reply to a {@link io.redtier.runtime.load.Turn.Ask}; null if Redis has a value */
+    public record Asked<V>(Claim<V> claim, LeaseAnswer answer) {}
+
+    /**
+     * As {@link #claim}.
+     *
+     * @param replace whether the caller needs the lease although a value is stored
+     */
+    public Asked<T> ask(String key, boolean replace) {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
-            return new Claim<>(null, null);
+            return new Asked<>(new Claim<>(null, null), new LeaseAnswer.Denied());
         }
         LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
-        CacheStore.LeaseReply reply = load.tryAcquire();
+        // No value has the highest generation, so each counts as absent.
+        CacheStore.LeaseReply reply = replace
+                ? load.store().takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(), Long.MAX_VALUE)
+                : load.tryAcquire();
         Decoded<T> found = snapshot.decode(load.store(), reply.parts());
-        return new Claim<>(
-                found(snapshot, found), reply.granted() ? new HeldLease<>(load, false, System.nanoTime()) : null);
+        CacheLease<T> lease = reply.granted() ? new HeldLease<>(load, false, System.nanoTime(), true) : null;
+        return new Asked<>(new Claim<>(found(snapshot, found), lease), reply.answer());
+    }
+
+    /**
+     * Returns a lease that makes no other caller wait; the first load that ends is stored. Null if none can be stored.
+     *
+     * @throws RedisUnavailableException if Redis is
+     */
+    public CacheLease<T> sharedLease(String key) {
+        KeyLength.check("cache", name, key);
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        if (snapshot == null) {
+            return null;
+        }
+        LeasedLoad<T> wanted = LeasedLoad.shared(snapshot, key);
+        String owner = new String(wanted.store().joinLease(wanted.owner(), snapshot.lease()), StandardCharsets.UTF_8);
+        return owner.isEmpty()
+                ? null
+                : new HeldLease<>(wanted.ownedBy(owner), false, System.nanoTime(), owner.equals(wanted.owner()));
     }
 
     @Override
@@ -247,13 +278,13 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         }
         LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
         if (!background) {
-            return takeAnew(lease) ? new HeldLease<>(lease, false, System.nanoTime()) : null;
+            return takeAnew(lease) ? new HeldLease<>(lease, false, System.nanoTime(), true) : null;
         }
         Load load = Refresher.tryStart(snapshot, key);
         boolean granted = false;
         try {
             granted = load != null && takeAnew(lease);
-            return granted ? ClaimedLease.of(Miss.of(lease, true, Caller.now()), load, true, () -> {}) : null;
+            return granted ? ClaimedLease.of(Miss.refreshing(lease), load, true) : null;
         } finally {
             if (load != null && !granted) {
                 load.abandon();
@@ -273,17 +304,10 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     /** Releases a lease under which nothing was loaded, so that it does not count as a load. */
     public static void releaseUnused(CacheLease<?> lease) {
         if (lease instanceof HeldLease<?> held) {
-            held.load().release();
+            held.releaseUnused();
         } else {
             lease.release();
         }
-    }
-
-    /** Returns whether this process knows that the cache was purged since a lease was claimed. */
-    public static boolean isPurged(CacheLease<?> lease) {
-        return lease instanceof HeldLease<?> held
-                && held.load().version().generation()
-                        < held.load().snapshot().generations().current();
     }
 
     /** Returns the stale value that the policy allows instead of a rejected load, or null. */
@@ -311,8 +335,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         return snapshot != null && put(snapshot, key, value, snapshot.latestVersion(), kept);
     }
 
-    private static <T> boolean put(
-            CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
+    static <T> boolean put(CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
         KeyLength.check("cache", snapshot.name(), key);
         EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
         boolean done = encoded != null
@@ -334,48 +357,6 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             return snapshot.change(what, call, key);
         } catch (RedisUnavailableException e) {
             return false;
-        }
-    }
-
-    /** A granted lease, and when its load started. */
-    record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt) implements CacheLease<T> {
-        @Override
-        public boolean store(T value, Duration atMost) {
-            return load.store(value, loaded(), atMost);
-        }
-
-        @Override
-        public boolean storeAt(String key, T value, Duration kept) {
-            return put(load.snapshot(), key, value, load.version(), kept);
-        }
-
-        @Override
-        public CacheLease<T> tagged(Collection<String> tags) {
-            return load.snapshot().tagging().isEnabled()
-                    ? new HeldLease<>(load.tagged(tags), background, startedAt)
-                    : this;
-        }
-
-        @Override
-        public boolean isInvalidated(Collection<String> tags) {
-            Tagging<T> tagging = load.snapshot().tagging();
-            return tagging.isEnabled()
-                    && !tagging.isCurrent(
-                            new EntryTags(TagNames.hashes(tags), load.version().tagPosition()));
-        }
-
-        @Override
-        public void release() {
-            loaded();
-            load.release();
-        }
-
-        private int loaded() {
-            CacheMeters meters = load.snapshot().meters();
-            if (background) {
-                meters.count(Event.REFRESH);
-            }
-            return meters.loaded(System.nanoTime() - startedAt);
         }
     }
 }

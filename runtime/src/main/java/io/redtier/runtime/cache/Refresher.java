@@ -4,7 +4,6 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.CacheLoads;
-import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +79,7 @@ final class Refresher {
         try {
             LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
             if (lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
-                Miss.of(lease, true, Caller.now()).lead(load, loader);
+                Miss.refreshing(lease).lead(load, loader);
                 snapshot.meters().count(Event.REFRESH);
             }
             warned.set(false);

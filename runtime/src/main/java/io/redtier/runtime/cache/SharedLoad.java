@@ -4,7 +4,6 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.AsyncCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,7 +29,7 @@ public final class SharedLoad {
         if (snapshot == null) {
             return NOT_STORED;
         }
-        LeasedLoad<LabeledEntry> wanted = wanted(snapshot, key);
+        LeasedLoad<LabeledEntry> wanted = LeasedLoad.shared(snapshot, key);
         try {
             return joined(wanted, wanted.store().joinLease(wanted.owner(), lease(snapshot)));
         } catch (RedisUnavailableException e) {
@@ -43,15 +42,10 @@ public final class SharedLoad {
         if (snapshot == null) {
             return CompletableFuture.completedFuture(NOT_STORED);
         }
-        LeasedLoad<LabeledEntry> wanted = wanted(snapshot, key);
+        LeasedLoad<LabeledEntry> wanted = LeasedLoad.shared(snapshot, key);
         return wanted.store()
                 .eval(calls, CacheStore.JOIN, wanted.store().joinCall(wanted.owner(), lease(snapshot)))
                 .handle((owner, failure) -> joined(wanted, (byte[]) owner));
-    }
-
-    /** The scripts recognize a shared lease by the start of its owner. */
-    private static LeasedLoad<LabeledEntry> wanted(CacheSnapshot<LabeledEntry> snapshot, String key) {
-        return LeasedLoad.of(snapshot, key).ownedBy("ls" + UUID.randomUUID());
     }
 
     private static Duration lease(CacheSnapshot<?> snapshot) {

@@ -45,8 +45,7 @@ final class SharedValue {
             return null;
         }
         if (shared.cached()) {
-            snapshot.meters().count(Event.STAMPEDE_AVERTED);
-            return snapshot.hit(copy);
+            return snapshot.averted(copy);
         }
         snapshot.meters().count(Event.SHARED);
         return new Lookup<>(copy.value(), Lookup.Source.BYPASS);

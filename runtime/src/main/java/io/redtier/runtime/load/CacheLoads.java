@@ -2,13 +2,14 @@ package io.redtier.runtime.load;
 
 import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.load.LoadGate.Slot;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -17,7 +18,8 @@ import java.util.function.Supplier;
  */
 public final class CacheLoads {
 
-    private static final Duration LEASE_WITHOUT_POLICY = Duration.ofSeconds(10);
+    private static final StampedeProtection WITHOUT_POLICY =
+            new StampedeProtection(StampedeProtection.Mode.None, Duration.ofSeconds(10), Duration.ZERO, 1);
     private static final long BACKGROUND_PAUSE_MILLIS = 50;
 
     private final String cache;
@@ -35,10 +37,7 @@ public final class CacheLoads {
         });
         this.keys = new KeyLoads(gate, () -> {
             CacheEntry current = policy.get();
-            return (current == null
-                            ? LEASE_WITHOUT_POLICY
-                            : current.stampedeProtection().lease())
-                    .toNanos();
+            return current == null ? WITHOUT_POLICY : current.stampedeProtection();
         });
     }
 
@@ -52,26 +51,51 @@ public final class CacheLoads {
     public boolean shares(String key, Caller caller) {
         CacheEntry current = policy.get();
         return current != null
-                && current.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock
+                && current.stampedeProtection().mode() == StampedeProtection.Mode.Lock
                 && !caller.isLoading(gate, key);
     }
 
-    /** Waits for the outcome of another caller's load, or for the caller's own turn. Canceling the future ends the wait. */
-    public CompletableFuture<Turn> join(String key, Caller caller, Waiter.Kind kind) {
-        return shares(key, caller) ? keys.join(key, caller, kind) : alone(caller);
+    /**
+     * Returns the first turn of a caller that has missed a key. Canceling a turn ends the wait.
+     *
+     * @param polls whether the caller expects an answer from Redis
+     * @param onDelay runs once if the caller has to wait for the lease of another; may be null
+     */
+    public CompletableFuture<Turn> join(String key, Caller caller, boolean polls, Runnable onDelay) {
+        return shares(key, caller)
+                ? keys.compute(events -> events.join(key, caller, polls, false, onDelay).first)
+                : unshared(polls, () -> alone(caller));
+    }
+
+    /** Returns the first turn of a caller that waits for no other. It asks once, so that its value can be stored. */
+    static CompletableFuture<Turn> unshared(boolean asks, Supplier<CompletableFuture<Turn>> load) {
+        Turn.Ask once = new Turn.Ask() {
+            @Override
+            public CompletableFuture<Turn> reply(LeaseAnswer answer) {
+                return load.get();
+            }
+
+            @Override
+            public void finish(Turn forOthers) {}
+        };
+        return asks ? CompletableFuture.completedFuture(once) : load.get();
+    }
+
+    /** As {@link #join}, for a caller that has missed several keys. */
+    public BulkWait bulk(Caller caller, Runnable onDelay) {
+        return new BulkWait(this, keys, caller, onDelay);
     }
 
     /** Waits for a load that is not shared. The turn is a {@link Load} or a rejection. */
     public CompletableFuture<Turn> alone(Caller caller) {
-        return start(Set.of(), caller);
+        return withSlot(caller, slot -> new Load(keys, Set.of(), slot, caller.context()));
     }
 
-    /** As {@link #alone}, for one load of all those keys that have none running when the slot is granted. */
-    public CompletableFuture<Turn> start(Collection<String> names, Caller caller) {
+    CompletableFuture<Turn> withSlot(Caller caller, Function<Slot, Load> start) {
         CompletableFuture<Turn> turn = new CompletableFuture<>();
         CompletableFuture<Slot> request = new CompletableFuture<>();
         Future<?> unused = request.whenComplete((slot, rejection) -> {
-            Turn outcome = slot == null ? new Turn.Failed(rejection) : keys.start(names, slot, caller.context());
+            Turn outcome = slot == null ? new Turn.Failed(rejection) : start.apply(slot);
             if (!turn.complete(outcome) && outcome instanceof Load load) {
                 load.abandon();
             }
@@ -81,14 +105,6 @@ public final class CacheLoads {
             Future<?> unusedCancel = turn.whenComplete((outcome, canceled) -> request.cancel(false));
         }
         return turn;
-    }
-
-    /**
-     * Returns whether a loader should not wait for a key's lease in Redis: its holder may be a caller of this process that waits
-     * for the loader's slot.
-     */
-    public boolean mayBlockHolder(String key, Caller caller) {
-        return caller.slotIn(gate) != null && isLimited() && keys.isKnown(key);
     }
 
     /** Applies a changed policy to the loads that wait. */
@@ -107,10 +123,10 @@ public final class CacheLoads {
         if (slot == null) {
             return null;
         }
-        Load load = keys.start(Set.of(key), slot, null);
-        if (load.keys().isEmpty()) {
-            load.abandon();
-            return null;
+        Load load = keys.compute(
+                events -> events.state(key).isLoading() ? null : events.start(Set.of(key), same -> null, slot, null));
+        if (load == null) {
+            slot.close();
         }
         return load;
     }
@@ -122,7 +138,7 @@ public final class CacheLoads {
             Thread.sleep(BACKGROUND_PAUSE_MILLIS);
             slot = gate.tryBackground();
         }
-        return keys.start(Set.of(), slot, null);
+        return new Load(keys, Set.of(), slot, null);
     }
 
     /** Blocks until a turn comes. An interrupted caller stops waiting: it gets a load of its own, or a rejection. */

@@ -1,18 +1,18 @@
 package io.redtier.runtime.load;
 
-import java.util.concurrent.atomic.AtomicInteger;
-
-/** One call that reads one key, for as long as it waits for loads. Thread-safe. */
+/** One call that reads one key, for as long as it waits for loads. The lock of {@link KeyLoads} guards its counts. */
 public final class Caller {
 
-    /** After a failed load, its callers share one more. */
+    /** After a load without a value, its callers share one more. */
     private static final int SHARED_LOADS = 2;
 
     private final long beganAt;
     private final LoadContext context;
-    private final AtomicInteger failedLoads = new AtomicInteger();
+    private Long waitsSince;
+    private int loadsInVain;
+    private int failedLoads;
 
-    private Caller(long beganAt, LoadContext context) {
+    Caller(long beganAt, LoadContext context) {
         this.beganAt = beganAt;
         this.context = context;
     }
@@ -28,13 +28,29 @@ public final class Caller {
     }
 
     /** An earlier load may have read a value that another instance invalidated before this call began. */
-    boolean mayShare(Load load) {
-        return load.startedAt() - beganAt > 0;
+    boolean beganBefore(long loadStart) {
+        return loadStart - beganAt > 0;
     }
 
-    /** Counts a shared load that failed, and returns whether the caller gets this failure. */
-    boolean failed() {
-        return failedLoads.incrementAndGet() >= SHARED_LOADS;
+    /** Returns when the caller first waited, which is now at the first call. */
+    long waitsSince(long now) {
+        if (waitsSince == null) {
+            waitsSince = now;
+        }
+        return waitsSince;
+    }
+
+    /**
+     * Counts a load that has brought no value, and returns the caller's turn; null if it waits for one more.
+     *
+     * @param failure null if the load was released or is overdue
+     */
+    Turn waitedInVain(Turn failure) {
+        loadsInVain++;
+        if (failure != null && ++failedLoads >= SHARED_LOADS) {
+            return failure;
+        }
+        return loadsInVain >= SHARED_LOADS ? Turn.ALONE : null;
     }
 
     LoadContext context() {

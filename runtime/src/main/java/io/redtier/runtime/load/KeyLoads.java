@@ -1,283 +1,288 @@
 package io.redtier.runtime.load;
 
+import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.load.LoadGate.Slot;
+import io.redtier.runtime.load.MissState.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Runs one load of a key at a time, and passes its outcome to the callers whose calls began before it started. All callers of a key
- * take one place in the queue of the {@link LoadGate}. Futures are completed outside the lock. Thread-safe.
+ * Runs the {@link MissState} of each key of a cache: provides its lock, clock and slots, and delivers its effects. Futures are
+ * completed outside the lock. Thread-safe.
  */
 @SuppressWarnings("ReferenceEquality")
 final class KeyLoads {
 
-    private final LoadGate gate;
-    private final LongSupplier leaseNanos;
+    private static final long MIN_ASK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The keys that have a running load or waiters. Guarded by this, like their content. */
+    private final LoadGate gate;
+    private final Supplier<StampedeProtection> policy;
+
+    /** The keys that have a load or waiters. Guarded by this, like all mutable state. */
     private final Map<String, Key> keys = new HashMap<>();
 
-    KeyLoads(LoadGate gate, LongSupplier leaseNanos) {
+    private long waiterNumber;
+
+    KeyLoads(LoadGate gate, Supplier<StampedeProtection> policy) {
         this.gate = gate;
-        this.leaseNanos = leaseNanos;
+        this.policy = policy;
     }
 
     private static final class Key {
-        final Set<Waiter> waiters = new LinkedHashSet<>();
-
-        /** The latest load, until it ends or outlasts the lease. */
-        Load running;
-
-        /** The request for the slot of the next load. */
+        final MissState state = new MissState();
+        final Map<Waiter, Wait> waits = new HashMap<>();
         CompletableFuture<Slot> request;
-
-        /** Removes and returns some waiters. */
-        List<Waiter> take(Predicate<Waiter> selected) {
-            List<Waiter> taken = waiters.stream().filter(selected).toList();
-            taken.forEach(waiters::remove);
-            return taken;
-        }
+        Timeout timer;
+        long timerAt;
     }
 
-    long leaseNanos() {
-        return leaseNanos.getAsLong();
-    }
+    /** The wait of one caller for one key. */
+    final class Wait {
+        final String name;
+        final Waiter waiter;
+        final CompletableFuture<Turn> first = newTurn();
+        private CompletableFuture<Turn> next = first;
+        private Runnable onDelay;
 
-    /** Waits for the outcome of another caller's load, or for the caller's own turn. Canceling the future ends the wait. */
-    CompletableFuture<Turn> join(String name, Caller caller, Waiter.Kind kind) {
-        Waiter waiter = new Waiter(caller, kind, new CompletableFuture<>());
-        CompletableFuture<Slot> replaced = null;
-        synchronized (this) {
-            Key key = keys.computeIfAbsent(name, absent -> new Key());
-            key.waiters.add(waiter);
-            if (caller.slotIn(gate) != null) {
-                // A queued request could wait for the slot of the loader that waits here.
-                replaced = key.request;
-                key.request = null;
-            }
+        private Wait(String name, Waiter waiter, Runnable onDelay) {
+            this.name = name;
+            this.waiter = waiter;
+            this.onDelay = onDelay;
         }
-        cancel(replaced);
-        advance(name);
-        if (!waiter.turn().isDone()) {
-            Future<?> unused = waiter.turn().whenComplete((turn, canceled) -> {
-                if (canceled != null) {
-                    leave(name, waiter);
-                }
+
+        private CompletableFuture<Turn> newTurn() {
+            CompletableFuture<Turn> turn = new CompletableFuture<>();
+            Future<?> unused = turn.exceptionally(canceled -> {
+                update(events -> events.leave(this, null));
+                return null;
             });
+            return turn;
         }
-        return waiter.turn();
-    }
 
-    private void leave(String name, Waiter waiter) {
-        synchronized (this) {
-            Key key = keys.get(name);
-            if (key != null) {
-                key.waiters.remove(waiter);
-            }
+        private Turn.Ask ask(CompletableFuture<Turn> after) {
+            return new Turn.Ask() {
+                @Override
+                public CompletableFuture<Turn> reply(LeaseAnswer answer) {
+                    update(events -> events.state(name).replied(waiter, answer, events.now));
+                    return after;
+                }
+
+                @Override
+                public void finish(Turn forOthers) {
+                    update(events -> events.leave(Wait.this, forOthers));
+                    // The caller may have been given the next load while it asked.
+                    Future<?> unused = after.thenAccept(KeyLoads::decline);
+                }
+            };
         }
-        advance(name);
     }
 
-    synchronized int waiting() {
-        return keys.values().stream().mapToInt(key -> key.waiters.size()).sum();
-    }
+    /** Events that happen together, under the lock. */
+    final class Events {
+        private final Map<String, Key> touched = new HashMap<>();
+        private final List<Runnable> afterUnlock = new ArrayList<>();
+        private final StampedeProtection settings = policy.get();
+        private long now;
 
-    synchronized boolean isKnown(String name) {
-        return keys.containsKey(name);
-    }
-
-    synchronized boolean isRunning(String name) {
-        Key key = keys.get(name);
-        return key != null && key.running != null;
-    }
-
-    /** Starts one load of those keys that have none running. */
-    Load start(Collection<String> names, Slot slot, LoadContext outer) {
-        Load load;
-        synchronized (this) {
-            Set<String> free = new LinkedHashSet<>(names);
-            free.removeIf(this::isRunning);
-            load = new Load(this, free, slot, outer);
-            for (String name : free) {
-                keys.computeIfAbsent(name, absent -> new Key()).running = load;
-            }
+        MissState state(String name) {
+            return key(name).state;
         }
-        load.keys().forEach(this::advance);
-        return load;
-    }
 
-    /** Requests a slot if callers wait and no load runs, and withdraws a request that is no longer needed. */
-    private void advance(String name) {
-        CompletableFuture<Slot> withdrawn = null;
-        CompletableFuture<Slot> request = null;
-        Slot parent = null;
-        Load awaited;
-        List<Waiter> bulk = List.of();
-        synchronized (this) {
-            Key key = keys.get(name);
-            if (key == null) {
-                return;
+        private Key key(String name) {
+            return touched.computeIfAbsent(name, same -> keys.computeIfAbsent(name, absent -> new Key()));
+        }
+
+        Wait join(String name, Caller caller, boolean polls, boolean bulk, Runnable onDelay) {
+            long deadline = caller.waitsSince(now) + settings.maxWait().toNanos();
+            Waiter waiter = new Waiter(caller, ++waiterNumber, deadline, polls, bulk, caller.slotIn(gate) != null);
+            Wait wait = new Wait(name, waiter, onDelay);
+            key(name).waits.put(waiter, wait);
+            state(name).join(waiter);
+            if (waiter.nested()) {
+                // A queued request could wait for the slot of the loader that waits here.
+                withdraw(key(name));
             }
-            if (key.running == null && key.request == null) {
-                bulk = key.take(waiter -> waiter.kind() == Waiter.Kind.BULK);
-            }
-            awaited = key.waiters.isEmpty() ? null : key.running;
-            if (key.running != null || key.waiters.isEmpty()) {
-                withdrawn = key.request;
-                key.request = null;
+            return wait;
+        }
+
+        void leave(Wait wait, Turn forOthers) {
+            key(wait.name).waits.remove(wait.waiter);
+            state(wait.name).leave(wait.waiter, forOthers);
+        }
+
+        /** @param leaders the waiter of each key; null for a refresh */
+        Load start(Set<String> names, Function<String, Waiter> leaders, Slot slot, LoadContext outer) {
+            Load load = new Load(KeyLoads.this, names, slot, outer);
+            names.forEach(name -> state(name).started(load, leaders.apply(name), load.startedAt()));
+            return load;
+        }
+
+        private void settle(String name, Key key) {
+            MissState.Limits limits = new MissState.Limits(
+                    settings.lease().toNanos(),
+                    Math.max(MIN_ASK_NANOS, settings.maxWait().toNanos()));
+            key.state.advance(now, limits).forEach(effect -> carryOut(key, effect));
+            if (!key.state.needsSlot()) {
+                withdraw(key);
             } else if (key.request == null) {
-                request = new CompletableFuture<>();
-                key.request = request;
-                parent = key.waiters.stream()
-                        .map(waiter -> waiter.caller().slotIn(gate))
-                        .filter(Objects::nonNull)
-                        // An earlier loader may have lent its slot to the loader that waits here.
-                        .reduce((earlier, later) -> later.isLent() && !earlier.isLent() ? earlier : later)
-                        .orElse(null);
+                requestSlot(name, key);
             }
-            if (key.running == null && key.waiters.isEmpty()) {
+            OptionalLong due = key.state.nextAdvance(now, limits);
+            if (key.timer != null && (due.isEmpty() || due.getAsLong() != key.timerAt)) {
+                key.timer.cancel();
+                key.timer = null;
+            }
+            if (key.timer == null && due.isPresent()) {
+                key.timerAt = due.getAsLong();
+                key.timer = Timeout.after(key.timerAt - now, () -> update(events -> events.key(name)));
+            }
+            if (key.state.isIdle()) {
                 keys.remove(name);
             }
         }
-        cancel(withdrawn);
-        answer(bulk, Turn.Retry.READ_AGAIN);
-        if (awaited != null) {
-            awaited.watchLease();
+
+        private void carryOut(Key key, Effect effect) {
+            if (effect instanceof Effect.Answer answer) {
+                Wait wait = key.waits.remove(answer.waiter());
+                deliver(wait, wait.next, answer.turn());
+            } else if (effect instanceof Effect.AskRedis ask) {
+                Wait wait = key.waits.get(ask.waiter());
+                CompletableFuture<Turn> current = wait.next;
+                wait.next = wait.newTurn();
+                deliver(wait, current, wait.ask(wait.next));
+            } else if (effect instanceof Effect.Delay delay) {
+                Wait wait = key.waits.get(delay.waiter());
+                if (wait.onDelay != null) {
+                    afterUnlock.add(wait.onDelay);
+                    wait.onDelay = null;
+                }
+            }
         }
-        if (request != null) {
-            CompletableFuture<Slot> made = request;
-            Future<?> unused = request.whenComplete((slot, failure) -> answered(name, made, slot, failure));
-            gate.request(request, parent);
+
+        private void deliver(Wait wait, CompletableFuture<Turn> future, Turn turn) {
+            if (wait.waiter.bulk()) {
+                // This only wakes the thread of the BulkWait, which must see the turns of all its keys together.
+                future.complete(turn);
+                return;
+            }
+            afterUnlock.add(() -> {
+                if (!future.complete(turn)) {
+                    decline(turn);
+                }
+            });
+        }
+
+        private void withdraw(Key key) {
+            CompletableFuture<Slot> request = key.request;
+            if (request != null) {
+                key.request = null;
+                afterUnlock.add(() -> request.cancel(false));
+            }
+        }
+
+        private void requestSlot(String name, Key key) {
+            CompletableFuture<Slot> request = new CompletableFuture<>();
+            key.request = request;
+            Slot parent = key.state.nested().stream()
+                    .map(waiter -> waiter.caller().slotIn(gate))
+                    .filter(Objects::nonNull)
+                    // An earlier loader may have lent its slot to the loader that waits here.
+                    .reduce((earlier, later) -> later.isLent() && !earlier.isLent() ? earlier : later)
+                    .orElse(null);
+            Future<?> unused = request.whenComplete(
+                    (slot, rejection) -> update(events -> events.slotAnswered(name, request, slot, rejection)));
+            afterUnlock.add(() -> gate.request(request, parent));
+        }
+
+        private void slotAnswered(String name, CompletableFuture<Slot> request, Slot slot, Throwable rejection) {
+            Key key = key(name);
+            boolean current = key.request == request;
+            if (current) {
+                key.request = null;
+            }
+            Waiter leader = current && slot != null ? key.state.slotGranted() : null;
+            if (leader != null) {
+                carryOut(
+                        key,
+                        new Effect.Answer(
+                                leader,
+                                start(
+                                        Set.of(name),
+                                        same -> leader,
+                                        slot,
+                                        leader.caller().context())));
+            } else if (slot != null) {
+                afterUnlock.add(slot::close);
+            } else if (current) {
+                key.state.rejected(new Turn.Failed(rejection));
+            }
         }
     }
 
-    private void answered(String name, CompletableFuture<Slot> request, Slot slot, Throwable rejection) {
-        List<Waiter> rejected = List.of();
-        Waiter leader = null;
-        Load load = null;
-        synchronized (this) {
-            Key key = keys.get(name);
-            if (key != null && key.request == request) {
-                key.request = null;
-                if (slot == null) {
-                    rejected = key.take(waiter -> true);
-                } else if (key.running == null) {
-                    leader = leader(key.waiters);
-                }
-            }
-            if (leader != null) {
-                key.waiters.remove(leader);
-                load = new Load(this, Set.of(name), slot, leader.caller().context());
-                key.running = load;
-            }
-        }
-        answer(rejected, new Turn.Failed(rejection));
-        advance(name);
-        if (leader == null && slot != null) {
-            slot.close();
-        } else if (leader != null && !leader.turn().complete(load)) {
+    private static void decline(Turn turn) {
+        if (turn instanceof Load load) {
             load.abandon();
         }
     }
 
-    /** Prefers the latest holder of the lease, because only its result can be stored. */
-    private static Waiter leader(Set<Waiter> waiters) {
-        Waiter leader = null;
-        for (Waiter waiter : waiters) {
-            if (waiter.kind() == Waiter.Kind.LEASED || leader == null && waiter.kind() != Waiter.Kind.BULK) {
-                leader = waiter;
-            }
-        }
-        return leader;
-    }
-
-    /** Lets the next load start. The callers that wait get the outcome of the load that ends first. */
-    void overdue(Load load) {
+    /** Reports events to the states of some keys, and carries out what follows from them. */
+    <R> R compute(Function<Events, R> report) {
+        Events events = new Events();
+        R result;
         synchronized (this) {
-            load.keys().forEach(name -> retire(name, load));
+            events.now = System.nanoTime();
+            result = report.apply(events);
+            events.touched.forEach(events::settle);
         }
-        load.keys().forEach(this::advance);
+        events.afterUnlock.forEach(Runnable::run);
+        return result;
     }
 
-    /** Lets all callers that wait for the keys of a load run their own loads. */
-    void dissolve(Load load) {
-        List<Waiter> waiters = new ArrayList<>();
-        synchronized (this) {
-            for (String name : load.keys()) {
-                Key key = retire(name, load);
-                waiters.addAll(key == null ? List.of() : key.take(waiter -> true));
-            }
-        }
-        answer(waiters, Turn.Retry.ALONE);
-        load.keys().forEach(this::advance);
-    }
-
-    private Key retire(String name, Load load) {
-        Key key = keys.get(name);
-        if (key != null && key.running == load) {
-            key.running = null;
-        }
-        return key;
-    }
-
-    /**
-     * @param results null unless the load has succeeded
-     * @param failure the turn of callers that have shared two failed loads; null unless it has failed
-     */
-    void ended(Load load, Function<String, Turn.Shared> results, Turn failure) {
-        Map<String, List<Waiter>> sharing = new HashMap<>();
-        List<Waiter> rereading = new ArrayList<>();
-        synchronized (this) {
-            for (String name : load.keys()) {
-                Key key = retire(name, load);
-                if (key == null || key.waiters.isEmpty() || results == null && failure == null) {
-                    continue;
-                }
-                sharing.put(
-                        name,
-                        key.take(waiter -> waiter.caller().mayShare(load)
-                                && (failure == null || waiter.caller().failed())));
-                if (failure == null) {
-                    rereading.addAll(key.take(waiter -> waiter.kind() == Waiter.Kind.OUTWAITED));
-                }
-            }
-        }
-        sharing.forEach((name, waiters) -> {
-            if (!waiters.isEmpty()) {
-                answer(waiters, failure == null ? result(results, name) : failure);
-            }
+    void update(Consumer<Events> report) {
+        Object unused = compute(events -> {
+            report.accept(events);
+            return null;
         });
-        answer(rereading, Turn.Retry.READ_AGAIN);
-        load.keys().forEach(this::advance);
     }
 
-    private static Turn result(Function<String, Turn.Shared> results, String name) {
-        try {
-            return Objects.requireNonNullElse(results.apply(name), Turn.Retry.ALONE);
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            // Serializing runs the application's code, and the callers must not wait for ever.
-            return Turn.Retry.ALONE;
+    /** @param outcomes see {@link MissState#ended}; is called outside the lock, and only for keys that callers wait for */
+    void ended(Load load, Function<String, Turn> outcomes) {
+        if (load.keys().isEmpty()) {
+            return;
         }
+        Map<String, Turn> known = new HashMap<>();
+        awaited(load.keys()).forEach(name -> known.put(name, outcomes.apply(name)));
+        update(events ->
+                load.keys().forEach(name -> events.state(name).ended(load, load.startedAt(), known.get(name))));
     }
 
-    private static void answer(List<Waiter> waiters, Turn turn) {
-        waiters.forEach(waiter -> waiter.turn().complete(turn));
+    private synchronized List<String> awaited(Collection<String> names) {
+        return names.stream()
+                .filter(name -> keys.containsKey(name) && keys.get(name).state.waiting() > 0)
+                .toList();
     }
 
-    private static void cancel(CompletableFuture<Slot> request) {
-        if (request != null) {
-            request.cancel(false);
-        }
+    long leaseNanos() {
+        return policy.get().lease().toNanos();
+    }
+
+    synchronized int waiting() {
+        return keys.values().stream().mapToInt(key -> key.state.waiting()).sum();
+    }
+
+    synchronized boolean isRunning(String name) {
+        return keys.containsKey(name) && keys.get(name).state.isLoading();
     }
 }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.load;
 
 import io.redtier.runtime.CacheLoadException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,7 +20,6 @@ public final class Load implements Turn {
     private final LoadContext context;
     private final long startedAt = System.nanoTime();
     private final AtomicBoolean ended = new AtomicBoolean();
-    private Timeout overdue;
     private Timeout expiry;
 
     /** @param keys those for which other callers wait; empty if the load is not shared */
@@ -51,11 +51,20 @@ public final class Load implements Turn {
     /**
      * Passes the result to the callers that may share it.
      *
-     * @param results is called only for keys that such callers wait for; gives null if a result cannot be shared
+     * @param results is called only for keys that callers wait for; gives null if a result cannot be shared
      */
     public void share(Function<String, Shared> results) {
         if (end()) {
-            owner.ended(this, results, null);
+            owner.ended(this, key -> result(results, key));
+        }
+    }
+
+    private static Turn result(Function<String, Shared> results, String key) {
+        try {
+            return Objects.requireNonNullElse(results.apply(key), ALONE);
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            // Serializing runs the application's code, and the callers must not wait for ever.
+            return ALONE;
         }
     }
 
@@ -66,21 +75,21 @@ public final class Load implements Turn {
                 || cause instanceof CacheLoadException && cause.getCause() instanceof InterruptedException
                 || Thread.currentThread().isInterrupted();
         if (end()) {
-            owner.ended(this, null, interrupted ? Retry.ALONE : new Failed(cause));
+            owner.ended(this, key -> interrupted ? null : new Failed(cause));
         }
     }
 
     /** Lets the waiting callers run their own loads, because this one will have nothing for them soon. */
     public void stopSharing() {
         if (!ended.get()) {
-            owner.dissolve(this);
+            owner.ended(this, key -> ALONE);
         }
     }
 
     /** Ends a load without an outcome, so that the next caller loads. */
     public void abandon() {
         if (end()) {
-            owner.ended(this, null, null);
+            owner.ended(this, key -> null);
         }
     }
 
@@ -89,15 +98,8 @@ public final class Load implements Turn {
         if (expiry == null && !ended.get()) {
             expiry = Timeout.after(owner.leaseNanos(), () -> {
                 freeSlot();
-                owner.overdue(this);
+                owner.ended(this, key -> null);
             });
-        }
-    }
-
-    /** Lets the next load of its keys start when the policy's lease is over. */
-    synchronized void watchLease() {
-        if (overdue == null && !ended.get()) {
-            overdue = Timeout.after(startedAt + owner.leaseNanos() - System.nanoTime(), () -> owner.overdue(this));
         }
     }
 
@@ -106,9 +108,6 @@ public final class Load implements Turn {
             return false;
         }
         synchronized (this) {
-            if (overdue != null) {
-                overdue.cancel();
-            }
             if (expiry != null) {
                 expiry.cancel();
             }

@@ -1,7 +1,33 @@
 package io.redtier.runtime.load;
 
-/** How the wait of a caller ends. A {@link Load} means that the caller is to load the value now. */
-public sealed interface Turn permits Load, Turn.Shared, Turn.Failed, Turn.Retry {
+import io.redtier.runtime.RedisUnavailableException;
+import java.util.concurrent.CompletableFuture;
+
+/** What a caller that has missed a key does next. A {@link Load} means that the caller is to load the value now. */
+public sealed interface Turn
+        permits Load, Turn.Ask, Turn.Found, Turn.Unavailable, Turn.Shared, Turn.Failed, Turn.Alone {
+
+    Turn ALONE = new Alone();
+
+    /** The caller asks Redis for the value or its lease, on behalf of all callers. It must call one of these methods. */
+    non-sealed interface Ask extends Turn {
+
+        /** Reports that Redis has no value, and returns the caller's next turn. */
+        CompletableFuture<Turn> reply(LeaseAnswer answer);
+
+        /**
+         * Ends the caller's wait.
+         *
+         * @param forOthers a {@link Found} or {@link Unavailable}; null if another caller is to ask
+         */
+        void finish(Turn forOthers);
+    }
+
+    /** Another caller has found a value in Redis, with a request that it sent after this caller had begun to wait. */
+    record Found(Object value) implements Turn {}
+
+    /** Another caller could not reach Redis. */
+    record Unavailable(RedisUnavailableException cause) implements Turn {}
 
     /**
      * The result of another caller's load.
@@ -14,11 +40,6 @@ public sealed interface Turn permits Load, Turn.Shared, Turn.Failed, Turn.Retry 
     /** @param cause a {@link io.redtier.runtime.LoadRejectedException}, or the failure of a shared load */
     record Failed(Throwable cause) implements Turn {}
 
-    /** The caller has no result yet. */
-    enum Retry implements Turn {
-        /** A load that the caller could not share has ended, so the value may be cached now. */
-        READ_AGAIN,
-        /** The key's values cannot be shared, so the caller needs a load of its own. */
-        ALONE
-    }
+    /** Waiting has no purpose any more, so the caller needs a load of its own. */
+    record Alone() implements Turn {}
 }

@@ -1,19 +1,19 @@
 package io.redtier.runtime.load;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.Comparator;
 
-/** A caller that waits for the loads of a key. */
-public record Waiter(Caller caller, Kind kind, CompletableFuture<Turn> turn) {
+/**
+ * A caller that waits for one key.
+ *
+ * @param number rises with every waiter of the cache
+ * @param deadline the end of {@code maxWait}, as {@link System#nanoTime} counts
+ * @param polls whether the caller expects an answer from Redis
+ * @param bulk whether the caller loads several keys with one slot, which it requests itself
+ * @param nested whether the caller is a loader of the same cache, and so holds a slot
+ */
+record Waiter(Caller caller, long number, long deadline, boolean polls, boolean bulk, boolean nested) {
 
-    /** Why a caller waits. */
-    public enum Kind {
-        /** It holds the key's lease in Redis, so its load can be stored. */
-        LEASED,
-        /** Another caller holds the lease, so the value may be in Redis when the running load has ended. */
-        OUTWAITED,
-        /** It expects nothing of Redis. */
-        UNCACHED,
-        /** It loads many keys in one call, so it waits only while a load of the key runs. */
-        BULK
-    }
+    static final Comparator<Waiter> BY_DEADLINE = (one, other) -> one.deadline == other.deadline
+            ? Long.compare(one.number, other.number)
+            : Long.signum(one.deadline - other.deadline);
 }

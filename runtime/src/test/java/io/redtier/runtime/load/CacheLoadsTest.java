@@ -38,7 +38,7 @@ class CacheLoadsTest {
     }
 
     private CompletableFuture<Turn> join(String key, Caller caller) {
-        return loads.join(key, caller, Waiter.Kind.UNCACHED);
+        return loads.join(key, caller, false, null);
     }
 
     private static Load load(CompletableFuture<Turn> turn) {
@@ -89,7 +89,7 @@ class CacheLoadsTest {
         var waiting = List.of(join("a"), join("a"), join("a"));
         load(running).abandon();
         waiting.subList(0, 2).forEach(turn -> load(turn).fail(new InterruptedException()));
-        assertThat(waiting.get(2)).isCompletedWithValue(Turn.Retry.ALONE);
+        assertThat(waiting.get(2)).isCompletedWithValue(Turn.ALONE);
     }
 
     @Test
@@ -113,18 +113,6 @@ class CacheLoadsTest {
         var waiting = join("a", early);
         finish(slow, "slow");
         assertThat(waiting).isCompletedWithValue(new Turn.Shared("slow", false));
-    }
-
-    @Test
-    void theHolderOfTheLeaseLoadsAndOutwaitedCallersReadAgain() {
-        var running = join("a");
-        var plain = join("a");
-        var outwaited = loads.join("a", Caller.now(), Waiter.Kind.OUTWAITED);
-        var holder = loads.join("a", Caller.now(), Waiter.Kind.LEASED);
-        finish(running, "old");
-        assertThat(outwaited).isCompletedWithValue(Turn.Retry.READ_AGAIN);
-        finish(holder, "new");
-        assertThat(plain).isCompletedWithValue(new Turn.Shared("new", false));
     }
 
     @Test
@@ -241,11 +229,7 @@ class CacheLoadsTest {
 
     private CompletableFuture<Turn> randomCall(Random random) {
         String key = "k" + random.nextInt(8);
-        return switch (random.nextInt(6)) {
-            case 0 -> loads.alone(Caller.now());
-            case 1 -> loads.start(List.of(key, "k" + random.nextInt(8)), Caller.now());
-            default -> loads.join(key, Caller.now(), Waiter.Kind.values()[random.nextInt(4)]);
-        };
+        return random.nextInt(6) == 0 ? loads.alone(Caller.now()) : join(key);
     }
 
     private static void end(Load load, Random random) {

@@ -71,7 +71,7 @@ final class BackgroundRevalidation {
         Forwarding.addForwarded(headers, request);
         Revalidation.setConditions(headers, cacheMatch.response());
         cacheContext
-                .callBlocking(() -> cacheContext.responseStore().claim(cacheRequest, cacheMatch, true))
+                .callBlocking(() -> cacheContext.responseStore().claimRefresh(cacheRequest, cacheMatch))
                 .compose(fillLease -> fillLease == null
                         ? Future.succeededFuture()
                         : run(uri, authority, headers, cacheRequest, cacheMatch, fillLease))

@@ -1,7 +1,6 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.cache.PolicySteps;
-import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.sidecar.cache.MissedRequest.Attempt;
@@ -16,7 +15,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyResponse;
-import java.util.Set;
 
 /**
  * Fills the cache with the response to a request, or revalidates the stored one, which is served if the app fails and
@@ -37,8 +35,10 @@ final class CacheFill implements CacheInterceptor {
 
     private final String pathVersion;
     private final Load load;
-    private final CollapsedLoad collapsedLoad;
-    private final Runnable onEnd;
+
+    /** Whether the request passes the cache, unless its response turns out to be cacheable. */
+    private final boolean passes;
+
     private final CacheContext cacheContext;
     /** The stored response, if there is room to keep it until the app has answered; or null. */
     private final CachedResponse stored;
@@ -48,6 +48,7 @@ final class CacheFill implements CacheInterceptor {
     private final String forwardReason;
     private final long requestTime;
     private boolean appFailed;
+    private boolean privateFailure;
     private boolean ended;
     private BodyRecorder bodyRecorder;
 
@@ -63,14 +64,13 @@ final class CacheFill implements CacheInterceptor {
         this.cacheMatch = cacheMatch.withoutResponse();
         this.fillLease = attempt.fillLease();
         this.pathVersion = fillLease == null ? null : fillLease.pathVersion();
-        this.collapsedLoad = attempt.collapsedLoad();
-        this.onEnd = attempt.onEnd();
         this.load = load;
         this.cacheContext = cacheContext;
         CachedResponse usable = cacheMatch.usable(cacheRequest);
         this.stored =
                 usable != null && cacheContext.bodyMemoryBudget().tryReserve(usable.body().length) ? usable : null;
         this.replaces = usable != null;
+        this.passes = attempt.uncacheable() && !replaces;
         this.reservedBytes = stored == null ? 0 : stored.body().length;
         this.forwardReason = fillLease == null
                 ? attempt.why()
@@ -82,7 +82,10 @@ final class CacheFill implements CacheInterceptor {
 
     @Override
     public void onRequest(MultiMap headers) {
-        Revalidation.setConditions(headers, stored);
+        // The app answers the client's own conditions for a private response.
+        if (!passes) {
+            Revalidation.setConditions(headers, stored);
+        }
     }
 
     @Override
@@ -105,11 +108,16 @@ final class CacheFill implements CacheInterceptor {
     public Future<Void> onResponse(ProxyContext context) {
         ProxyResponse response = context.response();
         int status = response.getStatusCode();
+        privateFailure = status >= 500 && SharedResponseRules.isPrivateFailure(response.headers());
         if (appFailed || status >= 500 && mayServeStale()) {
             return serveStale(response, appFailed ? BAD_GATEWAY : status);
         }
         if (status == 304 && stored != null) {
             return serveRevalidated(response);
+        }
+        if (status == 304) {
+            // It answers the client's own conditions, and does not show whether the response is cacheable by now.
+            end(load::abandon);
         }
         Decision decision = decision(status, response.headers());
         Body body = response.getBody();
@@ -123,7 +131,7 @@ final class CacheFill implements CacheInterceptor {
                 cacheRequest.cacheRule().steps().withheld();
             }
             if (status < 500) {
-                notCacheable(detail);
+                notCacheable();
             } else {
                 failed(status);
             }
@@ -148,9 +156,9 @@ final class CacheFill implements CacheInterceptor {
     }
 
     /** The response is not cacheable, so that the stored one is outdated. */
-    private void notCacheable(String detail) {
+    private void notCacheable() {
         cacheRequest.cacheRule().origin().tap().uncached(cacheMatch.key());
-        end(CollapsedLoad.Result.notCacheable(detail), this::unshared);
+        unshared();
         if (replaces) {
             cacheContext.runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch));
         }
@@ -172,7 +180,7 @@ final class CacheFill implements CacheInterceptor {
                     if (bytes == null) {
                         // Where the app has failed, or the client has left, the next request may well fill it.
                         if (bodyRecorder.isTooLarge()) {
-                            end(CollapsedLoad.Result.notCacheable(TOO_LARGE), this::unshared);
+                            unshared();
                         } else if (CacheResponder.isGone(request)) {
                             abandon();
                         } else {
@@ -214,7 +222,7 @@ final class CacheFill implements CacheInterceptor {
             end(fresh);
             return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
         }
-        notCacheable(decision.refusal());
+        notCacheable();
         // The response is for this client alone, and so are its cookies.
         notModified
                 .getAll("Set-Cookie")
@@ -245,45 +253,47 @@ final class CacheFill implements CacheInterceptor {
 
     /** Ends without an outcome, so that the next request asks the app. */
     void abandon() {
-        end(CollapsedLoad.Result.RETRY, load::abandon);
+        end(load::abandon);
     }
 
     private void unshared() {
-        load.stopSharing();
-        load.abandon();
+        if (!ended) {
+            cacheContext.responseStore().history().recordUnshared(cacheRequest, cacheMatch);
+            load.stopSharing();
+            abandon();
+        }
     }
 
+    /** The failure of one user is not passed to others. */
     private void failed(int status) {
-        end(CollapsedLoad.Result.RETRY, () -> load.fail(new AppFailure(status)));
+        end(
+                privateFailure || !cacheRequest.credentials().isNone()
+                        ? load::abandon
+                        : () -> load.fail(new AppFailure(status)));
     }
 
     private Future<Void> end(CachedResponse response) {
         releaseStored();
         load.freeSlot();
-        CacheEntry policy = cacheRequest.cacheRule().policy();
+        ResponseStore responses = cacheContext.responseStore();
         // A response that is revalidated at each use may be for its sender alone.
-        Runnable share = () ->
-                load.share(key -> Freshness.lifetime(response, policy) > 0 ? new Turn.Shared(response, false) : null);
-        if (fillLease == null) {
-            onEnd.run();
-            collapsedLoad.complete(CollapsedLoad.Result.RETRY);
-            share.run();
-            return Future.succeededFuture();
+        boolean shareable =
+                Freshness.lifetime(response, cacheRequest.cacheRule().policy()) > 0;
+        if (shareable) {
+            responses.history().recordShared(cacheRequest, cacheMatch, response);
+        } else {
+            responses.history().recordUnshared(cacheRequest, cacheMatch);
         }
-        Set<String> tags = policy.hasTags() ? response.tags() : Set.of();
-        collapsedLoad.invalidatedWhen(() -> PolicySteps.isPurged(fillLease.lease())
-                || policy.hasTags() && fillLease.lease().isInvalidated(tags));
-        collapsedLoad.complete(new CollapsedLoad.Result(response, true, ""));
-        return cacheContext
-                .runBlocking(() -> cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, response))
-                .onComplete(stored -> {
-                    onEnd.run();
-                    share.run();
-                });
+        Future<Boolean> storing = fillLease == null
+                ? Future.succeededFuture(false)
+                : cacheContext.callBlocking(() -> responses.store(cacheRequest, cacheMatch, fillLease, response));
+        return storing.onComplete(done -> load.share(
+                        key -> shareable ? new Turn.Shared(response, done.succeeded() && done.result()) : null))
+                .mapEmpty();
     }
 
     /** @param outcome ends the load */
-    private void end(CollapsedLoad.Result result, Runnable outcome) {
+    private void end(Runnable outcome) {
         if (ended) {
             // The proxy passes its own 502 through the interceptors after a failure.
             return;
@@ -291,16 +301,16 @@ final class CacheFill implements CacheInterceptor {
         ended = true;
         releaseStored();
         load.freeSlot();
-        if (!result.cacheable()) {
-            collapsedLoad.complete(result);
-        }
-        // Those who try again find the lease free.
-        Future<Void> released =
-                fillLease == null ? Future.succeededFuture() : cacheContext.runBlocking(fillLease.lease()::release);
-        released.onComplete(done -> {
-            onEnd.run();
+        if (fillLease == null) {
             outcome.run();
-            collapsedLoad.complete(result);
-        });
+            return;
+        }
+        if (passes) {
+            cacheRequest.cacheRule().steps().bypassed();
+        }
+        // Requests that try again find the lease free.
+        cacheContext
+                .runBlocking(passes ? () -> PolicySteps.releaseUnused(fillLease.lease()) : fillLease.lease()::release)
+                .onComplete(released -> outcome.run());
     }
 }

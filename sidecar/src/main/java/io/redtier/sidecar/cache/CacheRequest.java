@@ -64,6 +64,11 @@ public record CacheRequest(
         return cacheMatch.key() + (credentials.isNone() ? "" : " " + credentials);
     }
 
+    /** Identifies the URL among those of all caches. */
+    String url() {
+        return cacheRule.name() + ' ' + baseKey;
+    }
+
     /** Whether other queries have the same path. */
     boolean hasQuery() {
         return target.query != null;

@@ -1,19 +1,21 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
-import io.redtier.runtime.load.Waiter;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A request that needs the app. The sidecar sends one request for a response at a time, whichever event loop has it, and passes the
- * response to the waiting requests for which it could have been stored. For one event loop.
+ * A request that has found no usable response. It carries out the turns that {@link CacheLoads} gives it, together with the
+ * requests of all event loops. It takes another's response only if that could have been stored for both. For one event loop.
  */
 final class MissedRequest {
 
@@ -23,142 +25,246 @@ final class MissedRequest {
     private static final long MEMORY_PAUSE_MILLIS = 50;
     private static final int MAX_MEMORY_PAUSES = 100;
 
-    private final CacheContext cacheContext;
-    private final CacheResponder cacheResponder;
-    private final HttpServerRequest request;
-    private final CacheRequest cacheRequest;
-    private final CacheRule cacheRule;
-    private final Caller caller;
-    private final Runnable lookUpAgain;
+    /** A request misses again if Redis fails, or if a response turns out to vary by more headers. */
+    private static final int MAX_WAITS = 4;
 
-    MissedRequest(
-            CacheResponder cacheResponder, HttpServerRequest request, CacheRequest cacheRequest, Runnable lookUpAgain) {
-        this.cacheContext = cacheResponder.cacheContext();
-        this.cacheResponder = cacheResponder;
-        this.request = request;
-        this.cacheRequest = cacheRequest;
-        this.cacheRule = cacheRequest.cacheRule();
-        this.caller = Caller.now();
-        this.lookUpAgain = lookUpAgain;
+    /** The lookup that has missed, and that takes over again. */
+    interface CacheLookup {
+        void find();
+
+        void unavailable(Throwable failure);
     }
 
     /**
-     * One attempt to get the response.
+     * One request to the app.
      *
-     * @param fillLease     null if the response is not stored
-     * @param why           the {@code fwd} parameter of {@code Cache-Status} in that case
-     * @param collapsedLoad for which other requests of this event loop wait
-     * @param onEnd         is called when these find the response in the cache, or may try themselves
+     * @param fillLease null if the response is not stored
+     * @param why the {@code fwd} parameter of {@code Cache-Status} in that case
+     * @param uncacheable whether the last response to such a request could not be shared
      */
-    record Attempt(
-            CacheMatch cacheMatch, FillLease fillLease, String why, CollapsedLoad collapsedLoad, Runnable onEnd) {
+    record Attempt(CacheMatch cacheMatch, FillLease fillLease, String why, boolean uncacheable) {}
 
-        Attempt withoutResponse() {
-            return new Attempt(cacheMatch.withoutResponse(), fillLease, why, collapsedLoad, onEnd);
-        }
+    private final CacheContext cacheContext;
+    private final CacheResponder cacheResponder;
+    private final ResponseStore responses;
+    private final HttpServerRequest request;
+    private final CacheRequest cacheRequest;
+    private final CacheRule cacheRule;
+    private final CacheLookup lookup;
+    private final Caller caller = Caller.now();
 
-        Attempt with(FillLease other) {
-            return new Attempt(cacheMatch, other, why, collapsedLoad, onEnd);
-        }
+    private CacheMatch cacheMatch;
+    private FillLease fillLease;
+    private boolean redisAnswers;
+    private boolean alone;
+    private int waits;
+
+    /** Whether the request has waited since its last lookup. It keeps no stale response in memory meanwhile. */
+    private boolean waited;
+
+    private boolean hadStaleResponse;
+
+    MissedRequest(
+            CacheResponder cacheResponder, HttpServerRequest request, CacheRequest cacheRequest, CacheLookup lookup) {
+        this.cacheContext = cacheResponder.cacheContext();
+        this.cacheResponder = cacheResponder;
+        this.responses = cacheContext.responseStore();
+        this.request = request;
+        this.cacheRequest = cacheRequest;
+        this.cacheRule = cacheRequest.cacheRule();
+        this.lookup = lookup;
     }
 
-    void load(Attempt attempt) {
+    /** Waits for the response to another request where that can help, and asks the app otherwise. */
+    void load(CacheMatch missed, boolean withRedis) {
+        cacheMatch = missed;
+        redisAnswers = withRedis;
+        waited = false;
         CacheLoads loads = cacheRule.origin().loads();
-        Waiter.Kind kind = attempt.fillLease() != null
-                ? Waiter.Kind.LEASED
-                : attempt.why().equals(REDIS_UNAVAILABLE) ? Waiter.Kind.UNCACHED : Waiter.Kind.OUTWAITED;
-        await(
-                attempt,
-                cacheRequest.requestCacheControl().reload()
-                        ? loads.alone(caller)
-                        : loads.join(cacheRequest.loadKey(attempt.cacheMatch()), caller, kind));
+        String key = cacheRequest.loadKey(missed);
+        alone = ++waits > MAX_WAITS
+                || cacheRequest.requestCacheControl().reload()
+                || !loads.shares(key, caller)
+                || !responses.history().promisesSharing(cacheRequest, missed);
+        await(alone ? loads.alone(caller) : loads.join(key, caller, withRedis, null));
     }
 
-    private void await(Attempt attempt, CompletableFuture<Turn> next) {
-        boolean waits = !next.isDone();
-        CachedResponse stale = attempt.cacheMatch().response();
-        long bytes = waits && stale != null ? stale.body().length : 0;
-        boolean reserved = bytes > 0 && cacheContext.bodyMemoryBudget().tryReserve(bytes);
-        Attempt waiting = bytes == 0 || reserved ? attempt : attempt.withoutResponse();
-        cacheContext.await(request, next, turn -> {
-            cacheContext.bodyMemoryBudget().release(reserved ? bytes : 0);
-            resume(waiting, turn, waits);
-        });
+    private void await(CompletableFuture<Turn> next) {
+        if (!next.isDone()) {
+            waited = true;
+            hadStaleResponse |= cacheMatch.found() != null;
+            cacheMatch = cacheMatch.withoutResponse();
+        }
+        cacheContext.await(request, next, this::take);
     }
 
     /** @param turn null if the client has left */
-    private void resume(Attempt attempt, Turn turn, boolean waited) {
-        if (turn instanceof Load load) {
-            if (waited && attempt.fillLease() != null) {
-                fillAfterWait(attempt, load);
-            } else {
-                fill(attempt, load);
-            }
-        } else if (turn == Turn.Retry.ALONE) {
-            await(attempt, cacheRule.origin().loads().alone(caller));
-        } else if (attempt.fillLease() == null) {
-            end(attempt, turn);
+    private void take(Turn turn) {
+        if (turn instanceof Turn.Ask ask) {
+            ask(ask, waited);
+        } else if (turn instanceof Load load) {
+            lead(load);
+        } else if (turn instanceof Turn.Alone) {
+            alone = true;
+            await(cacheRule.origin().loads().alone(caller));
         } else {
-            cacheContext
-                    .runBlocking(
-                            () -> PolicySteps.releaseUnused(attempt.fillLease().lease()))
-                    .onComplete(released -> end(attempt, turn));
+            release().onComplete(released -> end(turn));
         }
     }
 
-    /** Takes the lease anew, because it may have expired, and the path may have changed. */
-    private void fillAfterWait(Attempt attempt, Load load) {
-        cacheContext
-                .callBlocking(() -> {
-                    PolicySteps.releaseUnused(attempt.fillLease().lease());
-                    return cacheContext.responseStore().claim(cacheRequest, attempt.cacheMatch(), false);
+    /** @param read whether to look for the response before asking for the lease */
+    private void ask(Turn.Ask ask, boolean read) {
+        readAgain(read)
+                .compose(found -> {
+                    if (found != null) {
+                        ask.finish(found);
+                        take(found);
+                        return Future.succeededFuture();
+                    }
+                    return claim().onSuccess(answer -> {
+                        if (answer == null && !read) {
+                            ask(ask, true);
+                        } else {
+                            // Without an answer, the primary has a response that a replica still lacks.
+                            await(ask.reply(answer == null ? new LeaseAnswer.Held(null, 0) : answer));
+                        }
+                    });
                 })
-                .onComplete(claimed -> fill(attempt.with(claimed.result()), load));
+                .onFailure(failure -> {
+                    ask.finish(failure instanceof RedisUnavailableException e ? new Turn.Unavailable(e) : null);
+                    lookup.unavailable(failure);
+                });
     }
 
-    private void fill(Attempt attempt, Load load) {
+    /** Gives the result of a new lookup if it ends the wait; otherwise null. */
+    private Future<Turn.Found> readAgain(boolean needed) {
+        if (!needed || !redisAnswers) {
+            return Future.succeededFuture();
+        }
+        return cacheContext.callBlocking(() -> responses.find(cacheRequest)).map(found -> {
+            cacheContext.bodyMemoryBudget().release(found.reservedBytes());
+            if (!found.key().equals(cacheMatch.key()) || found.isForOthers(cacheRequest) || isFresh(found)) {
+                return new Turn.Found(found);
+            }
+            cacheMatch = found;
+            waited = false;
+            return null;
+        });
+    }
+
+    private boolean isFresh(CacheMatch found) {
+        CachedResponse usable = found.usable(cacheRequest);
+        return usable != null
+                && !cacheRequest.requestCacheControl().reload()
+                && found.key().equals(ResponseKeys.of(cacheRequest.baseKey(), found.vary(), cacheRequest.headers()))
+                && Freshness.isFresh(
+                        usable, cacheRule.policy(), cacheRequest.requestCacheControl(), cacheContext.now());
+    }
+
+    private Future<LeaseAnswer> claim() {
+        return cacheContext
+                .callBlocking(() -> responses.claim(cacheRequest, cacheMatch, !alone))
+                .map(claimed -> {
+                    fillLease = claimed.fillLease();
+                    return claimed.answer();
+                });
+    }
+
+    private Future<Void> release() {
+        FillLease unused = fillLease;
+        fillLease = null;
+        return unused == null
+                ? Future.succeededFuture()
+                : cacheContext.runBlocking(() -> PolicySteps.releaseUnused(unused.lease()));
+    }
+
+    /** During a wait, the lease may have expired, the path may have changed, and the response may have been stored. */
+    private void lead(Load load) {
+        if (!redisAnswers || (!waited && (!alone || fillLease != null))) {
+            fill(load);
+            return;
+        }
+        readAgain(waited).otherwiseEmpty().onSuccess(found -> {
+            if (found == null || waits > MAX_WAITS) {
+                release().compose(released -> claim()).onComplete(claimed -> fill(load));
+            } else {
+                load.abandon();
+                take(found);
+            }
+        });
+    }
+
+    private void fill(Load load) {
+        Attempt attempt =
+                new Attempt(cacheMatch, fillLease, why(), responses.history().wasUnshared(cacheRequest, cacheMatch));
+        cacheMatch = cacheMatch.withoutResponse();
         CacheFill cacheFill = new CacheFill(request, cacheRequest, attempt, load, cacheContext);
         if (CacheResponder.isGone(request)) {
             cacheFill.abandon();
             return;
         }
-        if (attempt.fillLease() == null) {
+        if (fillLease == null) {
             cacheRule.steps().bypassed();
         }
-        if (!cacheResponder.send(request, cacheRule, cacheFill, load, attempt.fillLease() == null)) {
+        if (!cacheResponder.send(request, cacheRule, cacheFill, load, fillLease == null && !alone)) {
             cacheFill.abandon();
         }
     }
 
-    private void end(Attempt attempt, Turn turn) {
-        attempt.onEnd().run();
-        attempt.collapsedLoad().complete(CollapsedLoad.Result.RETRY);
+    private String why() {
+        if (!redisAnswers) {
+            return REDIS_UNAVAILABLE;
+        }
+        return cacheRequest.requestCacheControl().reload() ? "request" : "miss";
+    }
+
+    private void end(Turn turn) {
         if (CacheResponder.isGone(request)) {
             return;
         }
         if (turn instanceof Turn.Failed failed) {
-            cacheResponder.notLoaded(request, cacheRequest, attempt.cacheMatch(), failed.cause());
+            readAgain(waited && hadStaleResponse).otherwiseEmpty().onSuccess(found -> {
+                if (found != null) {
+                    end(found);
+                } else if (!CacheResponder.isGone(request)) {
+                    cacheResponder.notLoaded(request, cacheRequest, cacheMatch, failed.cause());
+                }
+            });
+        } else if (turn instanceof Turn.Unavailable unavailable) {
+            lookup.unavailable(unavailable.cause());
+        } else if (turn instanceof Turn.Found stored && stored.value() instanceof CacheMatch found && isFresh(found)) {
+            send(found.response(), true, 0);
         } else if (turn instanceof Turn.Shared shared && shared.value() instanceof CachedResponse response) {
-            share(attempt, response, 0);
+            share(response, shared.cached());
         } else {
-            lookUpAgain.run();
+            lookup.find();
         }
     }
 
-    private void share(Attempt attempt, CachedResponse response, int pauses) {
+    private void share(CachedResponse response, boolean stored) {
+        if (!cacheMatch.vary().containsAll(response.vary())) {
+            responses.learnVary(cacheRequest, cacheMatch, response);
+            lookup.find();
+        } else if (cacheRequest.refusal(response).isEmpty()) {
+            send(response, stored, 0);
+        } else {
+            cacheResponder.bypass(request, cacheRule, why());
+        }
+    }
+
+    private void send(CachedResponse response, boolean stored, int pauses) {
         if (CacheResponder.isGone(request)) {
             return;
         }
-        if (!attempt.cacheMatch().vary().containsAll(response.vary())) {
-            cacheContext.responseStore().learnVary(cacheRequest, attempt.cacheMatch(), response);
-            lookUpAgain.run();
-        } else if (!cacheRequest.refusal(response).isEmpty()) {
-            cacheResponder.bypass(request, cacheRule, attempt.why());
-        } else if (cacheResponder.tryCollapsed(request, cacheRule, response, attempt.why())) {
-            cacheRule.origin().shared();
+        if (cacheResponder.tryCollapsed(request, cacheRule, response, why())) {
+            if (stored) {
+                cacheRule.steps().averted();
+            } else {
+                cacheRule.origin().shared();
+            }
         } else if (pauses < MAX_MEMORY_PAUSES) {
             // Memory is free again when the other requests have been sent the response.
-            cacheContext.vertx().setTimer(MEMORY_PAUSE_MILLIS, timer -> share(attempt, response, pauses + 1));
+            cacheContext.vertx().setTimer(MEMORY_PAUSE_MILLIS, timer -> send(response, stored, pauses + 1));
         } else {
             cacheResponder.bypass(request, cacheRule, "bypass; detail=memory");
         }

@@ -3,9 +3,10 @@ package io.redtier.sidecar.cache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.CacheLease;
-import io.redtier.runtime.CacheSteps.Claim;
 import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.sidecar.cache.ResponseCacheEntry.VaryPointer;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,6 +29,7 @@ public final class ResponseStore {
     private static final long COPIES = 2;
 
     private final PathVersions pathVersions = new PathVersions(System::nanoTime);
+    private final ResponseHistory history = new ResponseHistory();
     private final BodyMemoryBudget bodyMemoryBudget;
     /** {@code Vary} headers by URL: spares the round trip for the {@link VaryPointer}. */
     private final Cache<String, List<String>> varyByUrl = Caffeine.newBuilder()
@@ -83,7 +85,11 @@ public final class ResponseStore {
     }
 
     /** The right to fill the cache with a response, requested under this version of its path. */
-    record FillLease(CacheLease<ResponseCacheEntry> lease, String pathVersion) {}
+    record FillLease(CacheLease<ResponseCacheEntry> lease, String pathVersion) {
+        static FillLease of(CacheLease<ResponseCacheEntry> lease, String pathVersion) {
+            return lease == null ? null : new FillLease(lease, pathVersion);
+        }
+    }
 
     /**
      * Looks up a response.
@@ -94,7 +100,7 @@ public final class ResponseStore {
     public CacheMatch find(CacheRequest cacheRequest) {
         CacheRule cacheRule = cacheRequest.cacheRule();
         String pathVersion = pathVersion(cacheRequest);
-        String url = url(cacheRequest);
+        String url = cacheRequest.url();
         List<String> vary = union(cacheRule.vary(), varyByUrl.getIfPresent(url));
         for (int reads = 1; ; reads++) {
             String key = ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers());
@@ -183,7 +189,7 @@ public final class ResponseStore {
 
     /** Where a response is, if the headers by which it varies are known. */
     CacheMatch expected(CacheRequest cacheRequest) {
-        List<String> learned = varyByUrl.estimatedSize() == 0 ? null : varyByUrl.getIfPresent(url(cacheRequest));
+        List<String> learned = varyByUrl.estimatedSize() == 0 ? null : varyByUrl.getIfPresent(cacheRequest.url());
         List<String> vary = union(cacheRequest.cacheRule().vary(), learned);
         return new CacheMatch(
                 ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers()), vary, null, null, 0);
@@ -191,7 +197,7 @@ public final class ResponseStore {
 
     /** Remembers the headers by which a response varies, for the lookups that cannot ask Redis. */
     void learnVary(CacheRequest cacheRequest, CacheMatch cacheMatch, CachedResponse response) {
-        varyByUrl.put(url(cacheRequest), union(cacheMatch.vary(), response.vary()));
+        varyByUrl.put(cacheRequest.url(), union(cacheMatch.vary(), response.vary()));
     }
 
     private String pathVersion(CacheRequest cacheRequest) {
@@ -214,57 +220,66 @@ public final class ResponseStore {
         return List.copyOf(all);
     }
 
+    /** See {@link PolicySteps.Asked}; the lease is null unless it was granted. */
+    record Claimed(FillLease fillLease, LeaseAnswer answer) {}
+
     /**
-     * Tries to get the lease to fill the cache after a miss, or to replace a response.
+     * Asks for the lease to fill the cache after a miss.
      *
-     * @return null if another has it
+     * @param exclusive whether other requests are to wait for this one
      * @throws RedisUnavailableException if Redis is
      */
-    FillLease claim(CacheRequest cacheRequest, CacheMatch cacheMatch, boolean background) {
-        CacheRule cacheRule = cacheRequest.cacheRule();
+    Claimed claim(CacheRequest cacheRequest, CacheMatch cacheMatch, boolean exclusive) {
+        PolicySteps<ResponseCacheEntry> cache = cacheRequest.cacheRule().origin();
         // Before the app is asked, so that its response is outdated by whatever changes from now on.
-        String pathVersion = pathVersions.current(cacheRule, cacheRequest.path());
-        if (cacheMatch.found() != null) {
-            CacheLease<ResponseCacheEntry> lease = cacheRule.steps().claimAnew(cacheMatch.key(), background);
-            return lease == null ? null : new FillLease(lease, pathVersion);
+        String pathVersion = pathVersions.current(cacheRequest.cacheRule(), cacheRequest.path());
+        if (!exclusive) {
+            return new Claimed(FillLease.of(cache.sharedLease(cacheMatch.key()), pathVersion), null);
         }
-        Claim<ResponseCacheEntry> claim = cacheRule.steps().claim(cacheMatch.key());
-        return claim.lease() == null ? null : new FillLease(claim.lease(), pathVersion);
+        PolicySteps.Asked<ResponseCacheEntry> asked = cache.ask(cacheMatch.key(), cacheMatch.found() != null);
+        return new Claimed(FillLease.of(asked.claim().lease(), pathVersion), asked.answer());
     }
 
-    /** Stores a response under its lease, if there is room for what is sent to Redis. */
-    void store(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
+    /** As {@link #claim}, to revalidate a response in the background; null if another request does. */
+    FillLease claimRefresh(CacheRequest cacheRequest, CacheMatch cacheMatch) {
+        String pathVersion = pathVersions.current(cacheRequest.cacheRule(), cacheRequest.path());
+        return FillLease.of(cacheRequest.cacheRule().steps().claimAnew(cacheMatch.key(), true), pathVersion);
+    }
+
+    /** Stores a response under its lease, if there is room for what is sent to Redis. Returns whether it is stored. */
+    boolean store(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
         long room = COPIES * response.body().length;
         if (!bodyMemoryBudget.tryReserve(room)) {
             fillLease.lease().release();
-            return;
+            return false;
         }
         try {
-            write(cacheRequest, cacheMatch, fillLease, response);
+            return write(cacheRequest, cacheMatch, fillLease, response);
         } finally {
             bodyMemoryBudget.release(room);
         }
     }
 
-    private void write(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
+    private boolean write(
+            CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
         Duration storageTime =
                 Freshness.storageTime(response, cacheRequest.cacheRule().policy());
         Set<String> tags = response.tags();
         CacheLease<ResponseCacheEntry> tagged =
                 tags.isEmpty() ? fillLease.lease() : fillLease.lease().tagged(tags);
         if (cacheMatch.vary().containsAll(response.vary())) {
-            tagged.store(response, storageTime);
-            return;
+            return tagged.store(response, storageTime);
         }
         List<String> vary = union(cacheMatch.vary(), response.vary());
         // The pointer first: if its key was invalidated meanwhile, so is the response.
         if (fillLease
                 .lease()
                 .store(new VaryPointer(vary), cacheRequest.cacheRule().policy().ttl())) {
-            varyByUrl.put(url(cacheRequest), vary);
+            varyByUrl.put(cacheRequest.url(), vary);
             String key = ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers());
-            tagged.storeAt(key, response, storageTime);
+            return tagged.storeAt(key, response, storageTime);
         }
+        return false;
     }
 
     /** Invalidates the responses of a request's path (RFC 9111, section 4.4). */
@@ -289,7 +304,7 @@ public final class ResponseStore {
         cacheRequest.cacheRule().steps().invalidate(cacheMatch.key());
     }
 
-    private static String url(CacheRequest cacheRequest) {
-        return cacheRequest.cacheRule().name() + ' ' + cacheRequest.baseKey();
+    ResponseHistory history() {
+        return history;
     }
 }

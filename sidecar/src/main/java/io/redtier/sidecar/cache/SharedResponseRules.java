@@ -3,6 +3,7 @@ package io.redtier.sidecar.cache;
 import io.redtier.httprules.cache.CacheControlParser;
 import io.redtier.httprules.cache.Credentials;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
+import io.vertx.core.MultiMap;
 import java.util.List;
 
 /**
@@ -17,13 +18,22 @@ final class SharedResponseRules {
         return cacheControl.saysFresh() || directives.has("public") || directives.has("s-maxage");
     }
 
-    /** Why a stored response may not answer a request, see {@link #refusal(Credentials, ResponseCacheControl, boolean, List, CacheMode)}. */
-    static String refusal(Credentials credentials, CachedResponse stored, CacheMode mode) {
+    static boolean isMarked(CachedResponse stored) {
         ResponseCacheControl cacheControl = stored.cacheControl();
         // What marks a response without saying how long it is fresh is looked up only where it may be there.
-        boolean marked = cacheControl.saysFresh()
-                || cacheControl.shared() && isMarked(cacheControl, CacheControlParser.ofResponse(stored.headerMap()));
-        return refusal(credentials, cacheControl, marked, stored.vary(), mode);
+        return cacheControl.saysFresh()
+                || (cacheControl.shared() && isMarked(cacheControl, CacheControlParser.ofResponse(stored.headerMap())));
+    }
+
+    /** Returns whether the app has marked a failure as that of one client. */
+    static boolean isPrivateFailure(MultiMap headers) {
+        return headers.contains("Set-Cookie")
+                || CacheControlParser.ofResponse(headers).has("private");
+    }
+
+    /** Why a stored response may not answer a request, see {@link #refusal(Credentials, ResponseCacheControl, boolean, List, CacheMode)}. */
+    static String refusal(Credentials credentials, CachedResponse stored, CacheMode mode) {
+        return refusal(credentials, stored.cacheControl(), isMarked(stored), stored.vary(), mode);
     }
 
     /**

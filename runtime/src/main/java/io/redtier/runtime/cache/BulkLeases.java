@@ -1,0 +1,150 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.CacheStore.LeaseReply;
+import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.redis.ScriptValues;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes, uses and releases the leases of one bulk read, in pipelines. Not thread-safe. */
+final class BulkLeases<T> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BulkLeases.class);
+
+    private final CacheSnapshot<T> snapshot;
+    private final Map<String, CacheStore> stores;
+    private final Map<String, NearCache.Mark> marks;
+    private final CacheVersion version;
+    private final String owner = CacheSnapshot.newOwner();
+    private final Set<String> held = new HashSet<>();
+    private final Set<String> stored = new HashSet<>();
+
+    /** @param version of the cache before the read */
+    BulkLeases(
+            CacheSnapshot<T> snapshot,
+            Map<String, CacheStore> stores,
+            Map<String, NearCache.Mark> marks,
+            CacheVersion version) {
+        this.snapshot = snapshot;
+        this.stores = stores;
+        this.marks = marks;
+        this.version = version;
+    }
+
+    /** Returns the reply for each key. A value that is too long for a reply is left out. */
+    Map<String, LeaseReply> acquire(List<String> keys) {
+        long longest = BatchSizer.MAX_BYTES / keys.size();
+        List<Object> replies = run(
+                CacheStore.LEASE,
+                keys,
+                store -> store.leaseCall(
+                        owner,
+                        snapshot.lease(),
+                        snapshot.isExclusive(),
+                        snapshot.generations().current(),
+                        keys.size() == 1 ? Long.MAX_VALUE : longest));
+        Map<String, LeaseReply> byKey = new LinkedHashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            LeaseReply reply = LeaseReply.of(replies.get(i));
+            byKey.put(keys.get(i), reply);
+            if (reply.granted()) {
+                held.add(keys.get(i));
+            } else {
+                held.remove(keys.get(i));
+            }
+        }
+        return byKey;
+    }
+
+    boolean holds(String key) {
+        return held.contains(key);
+    }
+
+    boolean hasStored(String key) {
+        return stored.contains(key);
+    }
+
+    /** Stores the loaded values whose leases are held, and counts the load. */
+    void store(Collection<String> keys, Map<String, T> values, long loadNanos) {
+        List<String> storable = keys.stream().filter(held::contains).toList();
+        if (storable.isEmpty()) {
+            return;
+        }
+        int millis = snapshot.meters().loaded(loadNanos);
+        snapshot.meters().count(Event.BULK_MISS, storable.size() - 1);
+        Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
+        for (String key : storable) {
+            EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
+                    snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
+            if (encoded != null) {
+                toStore.put(key, encoded);
+            }
+        }
+        held.removeAll(toStore.keySet());
+        store(toStore);
+    }
+
+    private void store(Map<String, EncodedEntry<T>> toStore) {
+        try {
+            for (List<String> keys : BatchSizer.split(
+                    toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
+                store(keys, toStore);
+            }
+        } catch (RedisUnavailableException e) {
+            LOG.debug("cache \"{}\" could not store loaded values", snapshot.name(), e);
+        }
+    }
+
+    private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
+        List<ScriptBatch.Call> calls = keys.stream()
+                .map(key -> stores.get(key)
+                        .storeCall(
+                                owner,
+                                toStore.get(key).parts(),
+                                toStore.get(key).ttl()))
+                .toList();
+        List<Object> replies = ScriptBatch.run(snapshot.redis(), CacheStore.STORE, calls);
+        for (int i = 0; i < keys.size(); i++) {
+            String key = keys.get(i);
+            if (ScriptValues.isOne(replies.get(i))) {
+                stored.add(key);
+                snapshot.batchSizer().record(EncodedEntry.size(toStore.get(key).parts()));
+                snapshot.keepNear(key, marks.get(key), toStore.get(key));
+            } else {
+                snapshot.meters().count(Event.DISCARDED);
+            }
+        }
+    }
+
+    /** Releases the leases under which nothing was stored. */
+    void release() {
+        List<String> keys = List.copyOf(held);
+        held.clear();
+        if (keys.isEmpty()) {
+            return;
+        }
+        try {
+            LeasedLoad.uninterrupted(() -> run(CacheStore.RELEASE, keys, store -> store.releaseCall(owner)));
+        } catch (RedisUnavailableException e) {
+            LOG.debug("cache \"{}\" could not release its load leases; they will expire", snapshot.name(), e);
+        }
+    }
+
+    private List<Object> run(Script script, List<String> keys, Function<CacheStore, ScriptBatch.Call> call) {
+        return ScriptBatch.run(
+                snapshot.redis(),
+                script,
+                keys.stream().map(stores::get).map(call).toList());
+    }
+}

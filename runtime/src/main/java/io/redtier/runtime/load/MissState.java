@@ -1,0 +1,292 @@
+package io.redtier.runtime.load;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The state machine for the callers of one process that have missed one key. It decides who asks Redis for the lease, who
+ * loads, and who gets which outcome:
+ *
+ * <ul>
+ *   <li>One caller at a time asks Redis, on behalf of all.
+ *   <li>One load runs at a time. It starts when a caller gets the lease, has waited for {@code maxWait}, expects nothing of
+ *       Redis, or has seen a load end that stored nothing.
+ *   <li>A caller gets the outcome only of a load that started after its call began. After two such loads without a value, it
+ *       gets their failure or loads alone.
+ * </ul>
+ *
+ * <p>It has no clock, thread or I/O. {@link KeyLoads} reports each event, and then carries out what {@link #advance} returns.
+ * Not thread-safe.
+ */
+final class MissState {
+
+    /** What happens to a waiter. */
+    sealed interface Effect {
+        /** The wait is over. */
+        record Answer(Waiter waiter, Turn turn) implements Effect {}
+
+        record AskRedis(Waiter waiter) implements Effect {}
+
+        /** The waiter is held up by the lease of another caller. */
+        record Delay(Waiter waiter) implements Effect {}
+    }
+
+    /** How long a load, and a request to Redis, may hold up other callers. In nanoseconds. */
+    record Limits(long load, long ask) {}
+
+    /** @param leased whether its caller has been granted the lease */
+    private record Running(Object load, long startedAt, boolean leased) {}
+
+    private final Set<Waiter> waiters = new LinkedHashSet<>();
+
+    // Subsets of the waiters, so that a caller joins thousands of others without a scan.
+    private final NavigableSet<Waiter> polling = new TreeSet<>(Waiter.BY_DEADLINE);
+    private final Set<Waiter> withoutRedis = new LinkedHashSet<>();
+    private final Set<Waiter> nested = new LinkedHashSet<>();
+
+    private final LeasePolls polls = new LeasePolls();
+    private List<Effect> effects = new ArrayList<>();
+
+    /** The waiter that was last granted the lease. */
+    private Waiter holder;
+
+    /** The bulk read that will run the next load, as soon as it has a slot. */
+    private Waiter reserver;
+
+    private boolean reserverLeased;
+    private boolean needsSlot;
+
+    /** The latest load, until it ends or is overdue. */
+    private Running running;
+
+    void join(Waiter waiter) {
+        waiters.add(waiter);
+        if (waiter.nested()) {
+            nested.add(waiter);
+        }
+        if (!waiter.polls()) {
+            withoutRedis.add(waiter);
+            return;
+        }
+        polling.add(waiter);
+        polls.joined(waiter);
+        if (running != null && running.leased()) {
+            effects.add(new Effect.Delay(waiter));
+        }
+    }
+
+    /** @param forOthers what the waiter's request to Redis has shown, or null */
+    void leave(Waiter waiter, Turn forOthers) {
+        remove(waiter);
+        if (waiter.equals(reserver)) {
+            reserver = null;
+        }
+        if (waiter.equals(polls.asker())) {
+            polls.finished(forOthers instanceof Turn.Found);
+            answer(other -> polls.covers(other) ? forOthers : null);
+        }
+    }
+
+    void replied(Waiter waiter, LeaseAnswer answer, long now) {
+        if (waiter.equals(polls.asker())) {
+            polls.replied(answer, running != null || holder != null || reserver != null, now);
+        }
+        if (waiters.contains(waiter)) {
+            Waiter resumed = waiter;
+            if (answer instanceof LeaseAnswer.Granted) {
+                resumed = holder;
+                holder = waiter;
+            }
+            Stream.ofNullable(resumed).forEach(polling::add);
+        }
+        if (!(answer instanceof LeaseAnswer.Denied)) {
+            polling.forEach(other -> effects.add(new Effect.Delay(other)));
+        }
+    }
+
+    /** Ends the wait of a bulk read that will load this key in any case. Other callers wait for it if no other load is near. */
+    void reserve(Waiter waiter) {
+        boolean free = running == null
+                && reserver == null
+                && Stream.of(holder, polls.asker()).allMatch(other -> other == null || other.equals(waiter));
+        if (!waiter.equals(reserver)) {
+            leave(waiter, null);
+        }
+        if (free) {
+            reserver = waiter;
+            reserverLeased = false;
+        }
+    }
+
+    boolean isReservedBy(Waiter waiter) {
+        return waiter.equals(reserver);
+    }
+
+    /** Returns the waiter that gets the requested slot, or null. Only the result of the lease's holder can be stored. */
+    Waiter slotGranted() {
+        needsSlot = false;
+        return Stream.concat(Stream.ofNullable(holder), waiters.stream())
+                .filter(waiter -> !waiter.bulk())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** All callers of a key take one place in the queue of the {@link LoadGate}. */
+    void rejected(Turn rejection) {
+        answer(waiter -> rejection);
+    }
+
+    /** @param leader null for a refresh */
+    void started(Object load, Waiter leader, long now) {
+        running = new Running(
+                load, now, leader != null && (leader.equals(holder) || (leader.equals(reserver) && reserverLeased)));
+        reserver = null;
+        if (leader != null) {
+            remove(leader);
+        }
+    }
+
+    /**
+     * Reports that a load has ended or is overdue.
+     *
+     * @param outcome a {@link Turn.Shared} or {@link Turn.Failed}; {@link Turn#ALONE} if the result cannot be shared; or null
+     */
+    void ended(Object load, long startedAt, Turn outcome) {
+        boolean latest = running != null && running.load().equals(load);
+        polls.loadEnded(latest && running.leased() && outcome instanceof Turn.Shared shared && !shared.cached());
+        if (latest) {
+            running = null;
+        }
+        if (outcome instanceof Turn.Alone) {
+            answer(waiter -> outcome);
+        } else if (outcome instanceof Turn.Shared) {
+            answer(waiter -> waiter.caller().beganBefore(startedAt) ? outcome : null);
+        } else if (latest) {
+            answer(waiter ->
+                    waiter.caller().beganBefore(startedAt) ? waiter.caller().waitedInVain(outcome) : null);
+        }
+    }
+
+    /** Takes the steps that are due, and returns the effects of these and of the events since the last call. */
+    List<Effect> advance(long now, Limits limits) {
+        if (running != null && !waiters.isEmpty() && now - running.startedAt() >= limits.load()) {
+            ended(running.load(), running.startedAt(), null);
+        }
+        if (polls.asker() != null && now - polls.askedAt() >= limits.ask()) {
+            polls.replied(null, true, now);
+        }
+        Waiter leader = running == null ? leader(now) : null;
+        if (leader != null && leader.bulk()) {
+            reserver = leader;
+            reserverLeased = leader.equals(holder);
+            remove(leader);
+            effects.add(new Effect.Answer(leader, Turn.ALONE));
+            leader = null;
+        }
+        // A request keeps its place in the queue while a waiter polls.
+        needsSlot = leader != null || (needsSlot && running == null && reserver == null && !waiters.isEmpty());
+        if (needsPoll(now) && polls.nextAt(now) == now) {
+            Waiter asker = needsSlot ? polling.pollLast() : polling.pollFirst();
+            polls.ask(asker, now);
+            effects.add(new Effect.AskRedis(asker));
+        }
+        List<Effect> due = effects;
+        effects = new ArrayList<>();
+        return due;
+    }
+
+    /** Returns a waiter that has nothing to wait for but a slot, or null. */
+    private Waiter leader(long now) {
+        if (reserver != null) {
+            // The bulk read may be waiting for the slot of this very loader.
+            return nested.stream().findFirst().orElse(null);
+        }
+        if (holder != null || polls.asker() != null) {
+            return holder;
+        }
+        if (!polling.isEmpty()) {
+            Waiter first = polling.first();
+            if (!polls.hasAnswered(first)) {
+                return null;
+            }
+            if (polls.isFutile() || now - first.deadline() >= 0) {
+                return first;
+            }
+        }
+        return withoutRedis.stream().findFirst().orElse(null);
+    }
+
+    /** Every waiter gets one answer, and further ones until its deadline. */
+    private boolean needsPoll(long now) {
+        return polls.asker() == null
+                && !polling.isEmpty()
+                && (!polls.hasAnsweredAll() || now - polling.last().deadline() < 0);
+    }
+
+    /** Returns when {@link #advance} is due again if no event comes before. */
+    OptionalLong nextAdvance(long now, Limits limits) {
+        long wait = Long.MAX_VALUE;
+        if (running != null && !waiters.isEmpty()) {
+            wait = running.startedAt() + limits.load() - now;
+        }
+        if (polls.asker() != null && !(polling.isEmpty() && withoutRedis.isEmpty())) {
+            wait = Math.min(wait, polls.askedAt() + limits.ask() - now);
+        }
+        if (needsPoll(now)) {
+            wait = Math.min(wait, polls.nextAt(now) - now);
+        }
+        if (!polling.isEmpty() && polling.first().deadline() - now > 0) {
+            wait = Math.min(wait, polling.first().deadline() - now);
+        }
+        return wait == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(now + wait);
+    }
+
+    /** @param turns gives null for a waiter that keeps waiting */
+    private void answer(Function<Waiter, Turn> turns) {
+        for (Waiter waiter : List.copyOf(waiters)) {
+            Turn turn = turns.apply(waiter);
+            if (turn != null) {
+                remove(waiter);
+                effects.add(new Effect.Answer(waiter, turn));
+            }
+        }
+    }
+
+    private void remove(Waiter waiter) {
+        waiters.remove(waiter);
+        polling.remove(waiter);
+        withoutRedis.remove(waiter);
+        nested.remove(waiter);
+        if (waiter.equals(holder)) {
+            holder = null;
+        }
+    }
+
+    boolean needsSlot() {
+        return needsSlot;
+    }
+
+    /** Returns the waiters that can lend a slot. */
+    Set<Waiter> nested() {
+        return nested;
+    }
+
+    int waiting() {
+        return waiters.size();
+    }
+
+    boolean isLoading() {
+        return running != null || reserver != null;
+    }
+
+    boolean isIdle() {
+        return waiters.isEmpty() && !isLoading();
+    }
+}

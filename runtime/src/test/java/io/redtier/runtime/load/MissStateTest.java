@@ -1,0 +1,184 @@
+package io.redtier.runtime.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.runtime.load.MissState.Effect;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MissStateTest {
+
+    private static final long MILLISECOND = 1_000_000;
+    private static final long MAX_WAIT = 2000 * MILLISECOND;
+    private static final long LEASE = 10_000 * MILLISECOND;
+    private static final MissState.Limits LIMITS = new MissState.Limits(LEASE, MAX_WAIT);
+    private static final LeaseAnswer GRANTED = new LeaseAnswer.Granted();
+
+    private final MissState state = new MissState();
+    private final Map<Waiter, Turn> turns = new HashMap<>();
+    private final List<Waiter> asks = new ArrayList<>();
+    private final List<Waiter> leaders = new ArrayList<>();
+    private long now;
+    private long loadStart;
+
+    @Test
+    void thousandsOfCallersPollOnceAndShareOneLoadAfterMaxWait() {
+        List<Waiter> waiters = join(5000, true);
+        for (int answered = 0; leaders.isEmpty(); answered++) {
+            assertThat(asks).hasSize(answered + 1);
+            reply(new LeaseAnswer.Held("other", LEASE));
+            if (leaders.isEmpty()) {
+                sleep();
+            }
+        }
+        assertThat(now / MILLISECOND).isEqualTo(2000);
+        assertThat(asks).hasSizeBetween(20, 41);
+
+        endLoad(new Turn.Shared("value", false));
+
+        assertThat(leaders).containsExactly(waiters.get(0));
+        assertThat(turns).hasSize(4999);
+    }
+
+    @Test
+    void aValueInRedisReachesOnlyTheCallersFromBeforeTheRequest() {
+        Waiter early = join(2, true).get(1);
+        reply(new LeaseAnswer.Held("other", LEASE));
+        sleep();
+        Waiter late = join(1, true).get(0);
+
+        state.leave(asks.get(1), new Turn.Found("value"));
+        advance();
+
+        assertThat(turns).containsOnlyKeys(early);
+        assertThat(asks).endsWith(late);
+    }
+
+    @Test
+    void aLeaseThatChangesHandsWithoutAValueEndsTheWait() {
+        join(3, true);
+        reply(new LeaseAnswer.Held("first", LEASE));
+        sleep();
+        reply(new LeaseAnswer.Held("second", LEASE));
+
+        assertThat(leaders).hasSize(1);
+    }
+
+    @Test
+    void callersKeepWaitingForTheSuccessorOfAnInstanceThatDiedOrOfAWriter() {
+        join(3, true);
+        reply(new LeaseAnswer.Held(null, LEASE));
+        sleep();
+        reply(new LeaseAnswer.Held("dead", MILLISECOND));
+        sleep();
+        reply(new LeaseAnswer.Held("successor", LEASE));
+
+        assertThat(leaders).isEmpty();
+    }
+
+    @Test
+    void afterALoadThatStoredNothingCallersShareTheNextOneWhoeverHasTheLease() {
+        join(1, true);
+        reply(GRANTED);
+        join(10, true);
+
+        endLoad(new Turn.Shared("absent", false));
+        reply(new LeaseAnswer.Held("other", LEASE));
+        endLoad(new Turn.Shared("absent", false));
+
+        assertThat(turns).hasSize(9);
+        assertThat(state.isIdle()).isTrue();
+    }
+
+    @Test
+    void afterTheRunningLoadAndTwoOverdueOnesCallersLoadAlone() {
+        join(10, false);
+        while (turns.isEmpty()) {
+            sleep();
+        }
+
+        assertThat(now / MILLISECOND).isEqualTo(30_000);
+        assertThat(leaders).hasSize(3);
+        assertThat(turns.values()).hasSize(7).containsOnly(Turn.ALONE);
+    }
+
+    @Test
+    void aFailureIsPassedOnOnlyIfBothLoadsHaveFailed() {
+        join(10, false);
+        endLoad(new Turn.Failed(new IllegalStateException("began before the calls")));
+        endLoad(null);
+        endLoad(new Turn.Failed(new IllegalStateException()));
+
+        assertThat(turns.values()).hasSize(7).containsOnly(Turn.ALONE);
+    }
+
+    @Test
+    void theHolderOfTheLeaseLoadsNext() {
+        join(2, false);
+        Waiter holder = join(1, true).get(0);
+        reply(GRANTED);
+
+        endLoad(new Turn.Shared("old", false));
+
+        assertThat(leaders).endsWith(holder);
+    }
+
+    @Test
+    void aCallerThatNeverReportsItsRequestHoldsUpNoOther() {
+        Waiter other = join(2, true).get(1);
+        while (asks.size() == 1) {
+            sleep();
+        }
+        reply(GRANTED);
+
+        assertThat(leaders).containsExactly(other);
+    }
+
+    private List<Waiter> join(int count, boolean polls) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> {
+                    now++;
+                    Waiter waiter = new Waiter(new Caller(now, null), now, now + MAX_WAIT, polls, false, false);
+                    state.join(waiter);
+                    advance();
+                    return waiter;
+                })
+                .toList();
+    }
+
+    private void reply(LeaseAnswer answer) {
+        state.replied(asks.get(asks.size() - 1), answer, now);
+        advance();
+    }
+
+    private void endLoad(Turn outcome) {
+        state.ended(leaders.get(leaders.size() - 1), loadStart, outcome);
+        advance();
+    }
+
+    private void sleep() {
+        now = state.nextAdvance(now, LIMITS).orElseThrow();
+        advance();
+    }
+
+    /** Grants every slot immediately. A load is identified by its caller. */
+    private void advance() {
+        for (Effect effect : state.advance(++now, LIMITS)) {
+            if (effect instanceof Effect.Answer answer) {
+                turns.put(answer.waiter(), answer.turn());
+            } else if (effect instanceof Effect.AskRedis ask) {
+                asks.add(ask.waiter());
+            }
+        }
+        if (state.needsSlot()) {
+            Waiter leader = state.slotGranted();
+            leaders.add(leader);
+            loadStart = now;
+            state.started(leader, leader, now);
+        }
+    }
+}

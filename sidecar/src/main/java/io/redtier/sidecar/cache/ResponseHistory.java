@@ -1,0 +1,76 @@
+package io.redtier.sidecar.cache;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Remembers whether the last response of a URL could be shared, so that a request waits for another only if that is likely to
+ * help. It never decides whether a response is stored or shared. Thread-safe.
+ */
+final class ResponseHistory {
+
+    private static final long MAX_BYTES = 1 << 20;
+    private static final int ENTRY_BYTES = 200;
+    private static final Duration UNSHARED_FOR = Duration.ofSeconds(30);
+
+    /** What decides with whom a response is shared. */
+    private record Audience(ResponseCacheControl cacheControl, boolean marked, List<String> vary) {}
+
+    private final Cache<String, Audience> shared = bounded().build();
+
+    /** The version of the path when a response could not be shared; empty if Redis was unavailable. */
+    private final Cache<String, String> unshared =
+            bounded().expireAfterWrite(UNSHARED_FOR).build();
+
+    private static Caffeine<String, Object> bounded() {
+        return Caffeine.newBuilder()
+                .maximumWeight(MAX_BYTES)
+                .weigher((String key, Object value) -> ENTRY_BYTES + key.length());
+    }
+
+    void recordShared(CacheRequest request, CacheMatch match, CachedResponse response) {
+        unshared.invalidate(key(request, match));
+        shared.put(
+                request.url(),
+                new Audience(response.cacheControl(), SharedResponseRules.isMarked(response), response.vary()));
+    }
+
+    void recordUnshared(CacheRequest request, CacheMatch match) {
+        shared.invalidate(request.url());
+        unshared.put(key(request, match), Objects.toString(match.pathVersion(), ""));
+    }
+
+    /** Returns whether the last response to such a request could not be shared, and the path has not been written to since. */
+    boolean wasUnshared(CacheRequest request, CacheMatch match) {
+        String version = unshared.getIfPresent(key(request, match));
+        return version != null && (match.pathVersion() == null || version.equals(match.pathVersion()));
+    }
+
+    /** Returns whether a request should wait for another. One that identifies a user does so only if the URL is known to be shared. */
+    boolean promisesSharing(CacheRequest request, CacheMatch match) {
+        if (wasUnshared(request, match)) {
+            return false;
+        }
+        if (request.credentials().isNone() || (match.found() != null && !match.isForOthers(request))) {
+            return true;
+        }
+        Audience last = shared.getIfPresent(request.url());
+        return last != null
+                && match.vary().containsAll(last.vary())
+                && SharedResponseRules.refusal(
+                                request.credentials(),
+                                last.cacheControl(),
+                                last.marked(),
+                                last.vary(),
+                                request.cacheRule().policy().http().cacheModeOrDefault())
+                        .isEmpty();
+    }
+
+    private static String key(CacheRequest request, CacheMatch match) {
+        return request.cacheRule().name() + ' ' + request.loadKey(match);
+    }
+}
