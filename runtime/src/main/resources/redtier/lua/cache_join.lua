@@ -12,4 +12,8 @@ end
 if string.sub(owner, 1, 1) ~= 'l' then
   return ''
 end
+-- A shared lease can outlive the load that took it, and must last for this load too.
+if string.sub(owner, 1, 2) == 'ls' and redis.call('PTTL', KEYS[2]) < tonumber(ARGV[2]) then
+  redis.call('PEXPIRE', KEYS[2], ARGV[2])
+end
 return owner

@@ -10,7 +10,7 @@ import java.util.Collection;
 /**
  * A granted lease, and when its load started.
  *
- * @param owned false if the load has joined the lease of another, which it must not release
+ * @param owned false if other loads may store under the same lease, so that it must not be released
  */
 record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt, boolean owned) implements CacheLease<T> {
     @Override

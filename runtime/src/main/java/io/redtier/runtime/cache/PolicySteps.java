@@ -264,9 +264,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         }
         LeasedLoad<T> wanted = LeasedLoad.shared(snapshot, key);
         String owner = new String(wanted.store().joinLease(wanted.owner(), snapshot.lease()), StandardCharsets.UTF_8);
-        return owner.isEmpty()
-                ? null
-                : new HeldLease<>(wanted.ownedBy(owner), false, System.nanoTime(), owner.equals(wanted.owner()));
+        return owner.isEmpty() ? null : new HeldLease<>(wanted.ownedBy(owner), false, System.nanoTime(), false);
     }
 
     @Override
