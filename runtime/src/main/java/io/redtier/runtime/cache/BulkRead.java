@@ -174,6 +174,8 @@ final class BulkRead<T> {
             } else if (entry.getValue() instanceof Turn.Unavailable unavailable) {
                 useFallback(List.of(key), unavailable.cause());
                 again.add(key);
+            } else if (entry.getValue() instanceof Turn.Failed failed && !failed.concerns(found.keySet())) {
+                alone = true;
             } else {
                 found.put(key, snapshot.origin().outcome(snapshot, key, entry.getValue()));
                 alone |= found.get(key) == null;
@@ -258,7 +260,7 @@ final class BulkRead<T> {
                     found.get(key).value(),
                     leases.hasStored(key) || found.get(key).isHit()));
         } catch (Throwable e) {
-            load.fail(e);
+            load.fail(e, Set.copyOf(missing()));
             throw e;
         }
     }

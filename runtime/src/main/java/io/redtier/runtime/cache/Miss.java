@@ -9,6 +9,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -138,6 +139,9 @@ final class Miss<T> {
             } catch (RedisUnavailableException e) {
                 return withoutRedis(e);
             }
+        }
+        if (turn instanceof Turn.Failed failed && !failed.concerns(Set.of(key))) {
+            return alone();
         }
         Lookup<T> outcome = origin.outcome(snapshot, key, turn);
         return outcome == null ? alone() : new Next<>(outcome, null);

@@ -70,12 +70,17 @@ public final class Load implements Turn {
 
     /** Ends a load that failed. An interruption or cancellation is not passed on: after two, the callers run their own loads. */
     public void fail(Throwable cause) {
+        fail(cause, Set.of());
+    }
+
+    /** As {@link #fail(Throwable)}, for a query of several keys. */
+    public void fail(Throwable cause, Set<String> bulkKeys) {
         boolean interrupted = cause instanceof CancellationException
                 || cause instanceof InterruptedException
                 || cause instanceof CacheLoadException && cause.getCause() instanceof InterruptedException
                 || Thread.currentThread().isInterrupted();
         if (end()) {
-            owner.ended(this, key -> interrupted ? null : new Failed(cause));
+            owner.ended(this, key -> interrupted ? null : new Failed(cause, bulkKeys));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.redtier.runtime.load;
 
 import io.redtier.runtime.RedisUnavailableException;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** What a caller that has missed a key does next. A {@link Load} means that the caller is to load the value now. */
@@ -37,8 +38,21 @@ public sealed interface Turn
      */
     record Shared(Object value, boolean cached) implements Turn {}
 
-    /** @param cause a {@link io.redtier.runtime.LoadRejectedException}, or the failure of a shared load */
-    record Failed(Throwable cause) implements Turn {}
+    /**
+     * @param cause a {@link io.redtier.runtime.LoadRejectedException}, or the failure of a shared load
+     * @param bulkKeys the keys of the query if it was a bulk load; otherwise empty
+     */
+    record Failed(Throwable cause, Set<String> bulkKeys) implements Turn {
+
+        public Failed(Throwable cause) {
+            this(cause, Set.of());
+        }
+
+        /** Returns false if a key that the caller does not read may have caused the failure. */
+        public boolean concerns(Set<String> callersKeys) {
+            return callersKeys.containsAll(bulkKeys);
+        }
+    }
 
     /** Waiting has no purpose any more, so the caller needs a load of its own. */
     record Alone() implements Turn {}
