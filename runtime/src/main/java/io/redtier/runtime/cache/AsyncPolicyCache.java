@@ -109,8 +109,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     @Override
     public CompletionStage<CacheSteps.Claim<T>> claim(String key) {
         return operations.run(() -> claim(key, Caller.now()), unwanted -> {
-            if (unwanted.lease() != null) {
-                unwanted.lease().release();
+            if (unwanted.lease() instanceof ClaimedLease<T> lease) {
+                lease.decline();
             }
         });
     }

@@ -55,6 +55,11 @@ public final class ClaimedLease<T> implements CacheLease<T> {
         end(load::abandon);
     }
 
+    /** As {@link #release}, for a lease that has not reached its caller. */
+    public void decline() {
+        end(load::decline);
+    }
+
     /** As {@link #release}, for a load that failed. Callers that have shared two failed loads get this failure. */
     public void fail(RuntimeException cause) {
         end(() -> load.fail(cause));

@@ -97,7 +97,7 @@ public final class CacheLoads {
         Future<?> unused = request.whenComplete((slot, rejection) -> {
             Turn outcome = slot == null ? new Turn.Failed(rejection) : start.apply(slot);
             if (!turn.complete(outcome) && outcome instanceof Load load) {
-                load.abandon();
+                load.decline();
             }
         });
         gate.request(request, caller.slotIn(gate));

@@ -233,7 +233,7 @@ final class KeyLoads {
 
     private static void decline(Turn turn) {
         if (turn instanceof Load load) {
-            load.abandon();
+            load.decline();
         }
     }
 

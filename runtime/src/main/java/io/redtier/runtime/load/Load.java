@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A load that may run now. Its caller ends it with {@link #share}, {@link #fail} or {@link #abandon}, of which only the first call
- * has an effect. Thread-safe.
+ * A load that may run now. Its caller ends it with {@link #share}, {@link #fail}, {@link #abandon} or {@link #decline}, of
+ * which only the first call has an effect. Thread-safe.
  */
 public final class Load implements Turn {
 
@@ -95,6 +95,13 @@ public final class Load implements Turn {
     public void abandon() {
         if (end()) {
             owner.ended(this, key -> null);
+        }
+    }
+
+    /** Ends a load that its caller has not begun. It does not count among the loads that others wait for. */
+    public void decline() {
+        if (end() && !keys.isEmpty()) {
+            owner.update(events -> keys.forEach(key -> events.state(key).declined(this)));
         }
     }
 

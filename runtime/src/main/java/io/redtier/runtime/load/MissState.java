@@ -174,6 +174,14 @@ final class MissState {
         }
     }
 
+    /** Reports that a load has not reached the origin, so that no caller has waited for it in vain. */
+    void declined(Object load) {
+        polls.loadEnded(false);
+        if (running != null && running.load().equals(load)) {
+            running = null;
+        }
+    }
+
     /** Takes the steps that are due, and returns the effects of these and of the events since the last call. */
     List<Effect> advance(long now, Limits limits) {
         if (running != null && !waiters.isEmpty() && now - running.startedAt() >= limits.load()) {

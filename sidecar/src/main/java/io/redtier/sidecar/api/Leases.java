@@ -41,7 +41,10 @@ final class Leases {
     /** Returns the ID for the caller; null if the lease was released because the caller hung up or there are too many. */
     String offer(Call call, CacheEntry policy, CacheLease<RawJson> lease) {
         if (call.hasHungUp() || open.size() >= limit) {
-            release(call, lease);
+            call.blocking(() -> {
+                ((ClaimedLease<RawJson>) lease).decline();
+                return null;
+            });
             return null;
         }
         String id = UUID.randomUUID().toString();

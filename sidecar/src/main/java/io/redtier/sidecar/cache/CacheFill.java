@@ -252,8 +252,13 @@ final class CacheFill implements CacheInterceptor {
     }
 
     /** Ends without an outcome, so that the next request asks the app. */
-    void abandon() {
+    private void abandon() {
         end(load::abandon);
+    }
+
+    /** Ends before the app was asked. */
+    void decline() {
+        end(load::decline);
     }
 
     private void unshared() {

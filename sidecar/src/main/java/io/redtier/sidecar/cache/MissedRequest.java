@@ -62,6 +62,7 @@ final class MissedRequest {
     /** Whether the request has waited since its last lookup. It keeps no stale response in memory meanwhile. */
     private boolean waited;
 
+    private boolean everWaited;
     private boolean hadStaleResponse;
 
     MissedRequest(
@@ -92,6 +93,7 @@ final class MissedRequest {
     private void await(CompletableFuture<Turn> next) {
         if (!next.isDone()) {
             waited = true;
+            everWaited = true;
             hadStaleResponse |= cacheMatch.found() != null;
             cacheMatch = cacheMatch.withoutResponse();
         }
@@ -188,7 +190,7 @@ final class MissedRequest {
             if (found == null || waits > MAX_WAITS) {
                 release().compose(released -> claim()).onComplete(claimed -> fill(load));
             } else {
-                load.abandon();
+                load.decline();
                 take(found);
             }
         });
@@ -200,14 +202,16 @@ final class MissedRequest {
         cacheMatch = cacheMatch.withoutResponse();
         CacheFill cacheFill = new CacheFill(request, cacheRequest, attempt, load, cacheContext);
         if (CacheResponder.isGone(request)) {
-            cacheFill.abandon();
+            cacheFill.decline();
             return;
         }
         if (fillLease == null) {
             cacheRule.steps().bypassed();
         }
-        if (!cacheResponder.send(request, cacheRule, cacheFill, load, fillLease == null && !alone)) {
-            cacheFill.abandon();
+        // Clients that have waited time out first. If their loads ended with them, all others would soon load alone.
+        boolean outlivesClient = !alone && (fillLease == null || everWaited);
+        if (!cacheResponder.send(request, cacheRule, cacheFill, load, outlivesClient)) {
+            cacheFill.decline();
         }
     }
 
