@@ -96,6 +96,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- CacheMissesIT also reads through the caches of the frameworks. -->
+    <dependency>
+      <groupId>org.jboss.marshalling</groupId>
+      <artifactId>jboss-marshalling-river</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
       <artifactId>redtier-testredis</artifactId>

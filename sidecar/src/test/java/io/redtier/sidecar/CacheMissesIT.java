@@ -1,0 +1,74 @@
+package io.redtier.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.runtime.testing.SlowWire;
+import io.redtier.sidecar.MissTraffic.Call;
+import io.redtier.sidecar.MissTraffic.Redis;
+import io.redtier.testredis.RedisServers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the same random traffic with and without a cache. Each caller gets an outcome that the origin would give to it, causes no
+ * additional query, and waits for at most three loads.
+ *
+ * <p>A seed fixes the choices, but not the timing. {@code -Dmisses.seeds=200} sets the number of seeds, {@code -Dmisses.seed=7} the
+ * first one, and {@code -Dmisses.timeout=5} the seconds after which a caller counts as stuck.
+ */
+@Timeout(300)
+class CacheMissesIT {
+    private static final RedisServers SERVERS = new RedisServers();
+    private static final Origin APP = new Origin();
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool();
+    private static final Map<Redis, List<MissInstance>> INSTANCES = new EnumMap<>(Redis.class);
+    private static SlowWire slowWire;
+
+    @BeforeAll
+    static void start() throws IOException {
+        RedisServers.Server up = SERVERS.primary();
+        RedisServers.Server down = SERVERS.primary();
+        slowWire = new SlowWire(up, 5);
+        Map.of(Redis.UP, up.address(), Redis.SLOW, slowWire.address(), Redis.DOWN, down.address())
+                .forEach((redis, address) ->
+                        INSTANCES.put(redis, List.of(new MissInstance(address, APP), new MissInstance(address, APP))));
+        down.kill();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        INSTANCES.values().forEach(instances -> instances.forEach(MissInstance::close));
+        THREADS.shutdownNow();
+        APP.close();
+        slowWire.close();
+        SERVERS.close();
+    }
+
+    static Stream<MissTraffic> traffic() {
+        long first = Long.getLong("misses.seed", 1);
+        return LongStream.range(first, first + Long.getLong("misses.seeds", 18)).mapToObj(MissTraffic::of);
+    }
+
+    @ParameterizedTest
+    @MethodSource("traffic")
+    void aCacheIsNeverWorseThanNoCache(MissTraffic traffic) throws InterruptedException {
+        List<MissInstance> instances = INSTANCES.get(traffic.redis());
+        List<Call> withoutCache = new MissRun(traffic, instances, THREADS, false).play(APP);
+        List<Call> additional = new ArrayList<>(new MissRun(traffic, instances, THREADS, true).play(APP));
+
+        withoutCache.forEach(additional::remove);
+        assertThat(additional).as("%s: additional queries", traffic).isEmpty();
+    }
+}
