@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
 final class AsyncPolicyCache<T> implements AsyncCache<T> {
@@ -27,6 +26,9 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     private final AsyncOperations operations;
     private final AsyncLoads loads;
     private final TagLogs tagLogs;
+
+    /** Both are null after a miss. */
+    private record ReadResult<V>(Lookup<V> found, Throwable failure) {}
 
     AsyncPolicyCache(
             String name,
@@ -68,15 +70,13 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                 return CompletableFuture.completedFuture(near);
             }
             Caller caller = Caller.now();
-            return read(snapshot, key, loader)
-                    .handle((found, failure) -> {
-                        if (found != null) {
-                            return CompletableFuture.completedFuture(found);
-                        }
-                        Miss<T> miss = Miss.of(snapshot, key, caller);
-                        return loads.load(miss, () -> begin(miss, failure), loader);
-                    })
-                    .thenCompose(Function.identity());
+            return read(snapshot, key, loader).handle(ReadResult<T>::new).thenCompose(read -> {
+                if (read.found() != null) {
+                    return CompletableFuture.completedFuture(read.found());
+                }
+                Miss<T> miss = Miss.of(snapshot, key, caller);
+                return loads.load(miss, () -> begin(miss, read.failure()), loader);
+            });
         });
     }
 
@@ -121,8 +121,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         Miss<T> miss = new Miss<>(snapshots.origin(), snapshot, key, caller);
         if (snapshot != null) {
             return snapshot.refresh(operations, snapshot.policy().readFrom())
-                    .handle((refreshed, failure) -> loads.claim(miss, () -> begin(miss, failure)))
-                    .thenCompose(Function.identity());
+                    .handle((refreshed, failure) -> failure)
+                    .thenCompose(failure -> loads.claim(miss, () -> begin(miss, failure)));
         }
         if (snapshots.origin().loads().isLimited()) {
             return loads.claim(miss, miss::join);
