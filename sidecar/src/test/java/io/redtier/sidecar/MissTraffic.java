@@ -169,7 +169,7 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
 
     @Override
     public String toString() {
-        return "seed %d: %s, %s, Redis %s, %s"
+        return "seed %s: %s, %s, Redis %s, %s"
                 .formatted(
                         seed,
                         family,
