@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class MissStateTest {
 
-    private static final long MILLISECOND = 1_000_000;
-    private static final long MAX_WAIT = 2000 * MILLISECOND;
-    private static final long LEASE = 10_000 * MILLISECOND;
+    private static final long TICK_NANOS = 1_000_000;
+    private static final long MAX_WAIT = 2000 * TICK_NANOS;
+    private static final long LEASE = 10_000 * TICK_NANOS;
     private static final MissState.Limits LIMITS = new MissState.Limits(LEASE, MAX_WAIT);
     private static final LeaseAnswer GRANTED = new LeaseAnswer.Granted();
 
@@ -35,7 +35,7 @@ class MissStateTest {
                 sleep();
             }
         }
-        assertThat(now / MILLISECOND).isEqualTo(2000);
+        assertThat(now / TICK_NANOS).isEqualTo(2000);
         assertThat(asks).hasSizeBetween(20, 41);
 
         endLoad(new Turn.Shared("value", false));
@@ -73,7 +73,7 @@ class MissStateTest {
         join(3, true);
         reply(new LeaseAnswer.Held(null, LEASE));
         sleep();
-        reply(new LeaseAnswer.Held("dead", MILLISECOND));
+        reply(new LeaseAnswer.Held("dead", TICK_NANOS));
         sleep();
         reply(new LeaseAnswer.Held("successor", LEASE));
 
@@ -101,7 +101,7 @@ class MissStateTest {
             sleep();
         }
 
-        assertThat(now / MILLISECOND).isEqualTo(30_000);
+        assertThat(now / TICK_NANOS).isEqualTo(30_000);
         assertThat(leaders).hasSize(3);
         assertThat(turns.values()).hasSize(7).containsOnly(Turn.ALONE);
     }
