@@ -7,6 +7,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.load.BulkWait;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.LeaseAnswer;
@@ -186,8 +187,10 @@ final class BulkRead<T> {
             acquire(asks.keySet(), (key, turn) -> asks.remove(key).finish(turn))
                     .forEach((key, answer) -> wait.expect(key, asks.remove(key).reply(answer)));
         } catch (RedisUnavailableException e) {
-            // One of several Redis nodes may have failed, so the other callers of these keys ask for themselves.
-            asks.values().forEach(ask -> ask.finish(null));
+            // Only one of several Redis nodes may be down, so callers that would fail ask for themselves.
+            boolean passedOn = snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
+                    && !Thread.currentThread().isInterrupted();
+            asks.values().forEach(ask -> ask.finish(passedOn ? new Turn.Unavailable(e) : null));
             useFallback(List.copyOf(asks.keySet()), e);
             again.addAll(asks.keySet());
         }
