@@ -79,6 +79,6 @@ final class SidecarPolicies {
                         CacheEntry.Invalidation.Delete,
                         null,
                         null)
-                .withHttp(new HttpCaching(List.of("GET"), List.of(paths), List.of()));
+                .withHttp(new HttpCaching(List.of("GET"), List.of(paths), List.of(), HttpCaching.CacheMode.All));
     }
 }
