@@ -391,9 +391,10 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * Sets how long locks, queues and data structures retry while Redis is unavailable or rejects writes with
-         * {@code NOREPLICAS}, from 0 to 1 minute. The default is 0. The delay starts at 50 ms, and doubles up to 1 s.
-         * Only calls that are safe to repeat are retried. Caches and limits follow {@code onRedisFailure} immediately.
+         * Sets how long each call of locks, queues, write-behind and data structures waits while Redis is unavailable
+         * or rejects writes, from 0 to 1 minute. Without this setting, calls wait through the first 5 s of an outage,
+         * and fail immediately for the rest of it. A call that is not idempotent is sent again only if Redis has
+         * certainly not executed it. Caches and limits follow {@code onRedisFailure} immediately.
          */
         public Builder retryFor(Duration time) {
             RedtierSettings.check(!time.isNegative() && time.toSeconds() <= 60, "retryFor " + time, "0 to 1 min");

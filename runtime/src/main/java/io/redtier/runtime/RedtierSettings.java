@@ -38,7 +38,9 @@ final class RedtierSettings {
     Duration commandTimeout = Duration.ofMillis(500);
     int maxConnections = 16;
     long nearCacheBytes = Long.MAX_VALUE;
-    Duration retryFor = Duration.ZERO;
+    /** Null selects the default, see {@link ConnectionSettings#retryFor}. */
+    Duration retryFor;
+
     Time time = Time.system();
     String instanceName = hostName();
     boolean sharedRoundTrips = isOn("redtier.sharedRoundTrips", "REDTIER_SHARED_ROUND_TRIPS");

@@ -96,7 +96,7 @@ public final class RedisConnection implements AutoCloseable {
 
     /** How long {@link Repeat#PATIENT} calls are tried again. */
     Duration retryFor() {
-        return settings.retryFor();
+        return settings.retryFor() == null ? Duration.ZERO : settings.retryFor();
     }
 
     /**
@@ -337,7 +337,7 @@ public final class RedisConnection implements AutoCloseable {
 
     <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
         return repeat == Repeat.PATIENT
-                ? Retries.within(settings.retryFor(), () -> current().calls.call(command, true))
+                ? Retries.within(retryFor(), () -> current().calls.call(command, true))
                 : current().calls.call(command, repeat == Repeat.SAFE);
     }
 }
