@@ -15,6 +15,10 @@ import lombok.Data;
         value = "!has(self.staleFor) || self.mode == 'ServeStale'",
         message = "staleFor applies only to mode ServeStale; remove staleFor, or set mode: ServeStale",
         fieldPath = ".staleFor")
+@ValidationRule(
+        value = "!has(self.purgeOnOverflow) || !self.purgeOnOverflow || self.mode != 'Fail'",
+        message = "purgeOnOverflow has no effect with mode Fail; remove purgeOnOverflow, or set mode: Bypass",
+        fieldPath = ".purgeOnOverflow")
 @Data
 public class CacheFailure {
 
@@ -31,4 +35,10 @@ public class CacheFailure {
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(value = Durations.AT_LEAST_100MS, message = Durations.AT_LEAST_100MS_MESSAGE)
     private String staleFor;
+
+    @JsonPropertyDescription(
+            "Whether the cache is purged after an outage in which more invalidations failed than an instance can remember."
+                    + " Otherwise, further invalidations are dropped. Caches with http are always purged. Requires version"
+                    + " 1.2.0 of the library or sidecar. Default: false.")
+    private Boolean purgeOnOverflow;
 }

@@ -83,6 +83,10 @@ final class PolicyFragment {
                 .storage(cache.storage())
                 .readFrom(cache.readFrom())
                 .writeBehind(cache.writeBehind())
+                .onRedisFailure(new CacheEntry.OnRedisFailure(
+                        CacheEntry.OnRedisFailure.Mode.Bypass,
+                        null,
+                        cache.onRedisFailure().purgeOnOverflow()))
                 .suspended(true)
                 .tags(cache.tags())
                 .loadLimit(cache.loadLimit())

@@ -83,7 +83,7 @@ class PolicyContractTest {
                 stampedeProtection: {mode: Probabilistic, lease: 1h, maxWait: 0s, beta: 1}
                 storage: {maxValueSize: 1Mi, compressAbove: 1Ki}
                 nearCache: {maxEntries: 1, ttl: 1s}
-                onRedisFailure: {mode: ServeStale, staleFor: 1s}
+                onRedisFailure: {mode: ServeStale, staleFor: 1s, purgeOnOverflow: true}
                 warmUp: {limit: 1}
                 loadLimit: {maxConcurrent: 1, maxQueued: 1, queueTimeout: 1s}
               behind:

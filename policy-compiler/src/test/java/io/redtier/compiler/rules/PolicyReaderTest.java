@@ -63,7 +63,7 @@ class PolicyReaderTest {
                   through: {ttl: 1h, strategy: WriteThrough}
                   ahead: {ttl: 1h, strategy: RefreshAhead, refreshAhead: {threshold: 5m}}
                   early: {ttl: 1h, stampedeProtection: {mode: Probabilistic, beta: 1.5}}
-                  near: {ttl: 1h, nearCache: {enabled: true, maxEntries: 500, ttl: 20s}, onRedisFailure: {mode: ServeStale, staleFor: 5m}}
+                  near: {ttl: 1h, nearCache: {enabled: true, maxEntries: 500, ttl: 20s}, onRedisFailure: {mode: ServeStale, staleFor: 5m, purgeOnOverflow: true}}
                   fields: {ttl: 1h, storage: {format: Hash, compressAbove: 4Ki}, invalidation: Update}
                 """);
 
@@ -75,6 +75,7 @@ class PolicyReaderTest {
         assertThat(caches.get("early").stampedeProtection().beta()).isEqualTo(1.5);
         assertThat(caches.get("near").nearCache())
                 .isEqualTo(new CacheEntry.NearCache(true, 500, Duration.ofSeconds(20)));
+        assertThat(caches.get("near").onRedisFailure().purgeOnOverflow()).isTrue();
         assertThat(caches.get("near").onRedisFailure().staleFor()).isEqualTo(Duration.ofMinutes(5));
         assertThat(caches.get("fields").storage().format()).isEqualTo(CacheEntry.Storage.Format.Hash);
         assertThat(caches.get("fields").storage().compressAbove()).isEqualTo(4096);

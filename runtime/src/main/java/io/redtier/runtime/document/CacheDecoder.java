@@ -141,11 +141,15 @@ final class CacheDecoder {
 
     private static OnRedisFailure onRedisFailure(DocumentNode node, NearCache nearCache) {
         OnRedisFailure.Mode mode = node.constant("mode", OnRedisFailure.Mode.class, OnRedisFailure.Mode.Bypass);
+        boolean purge = node.bool("purgeOnOverflow", false);
+        if (purge && mode == OnRedisFailure.Mode.Fail) {
+            node.error("purgeOnOverflow", "has no effect with mode Fail; remove it or change the mode");
+        }
         if (mode != OnRedisFailure.Mode.ServeStale) {
             if (node.has("staleFor")) {
                 node.error("staleFor", "applies only to mode ServeStale; remove it or change the mode");
             }
-            return new OnRedisFailure(mode, null);
+            return new OnRedisFailure(mode, null, purge);
         }
         if (nearCache == null || !nearCache.enabled()) {
             node.error(
@@ -153,7 +157,7 @@ final class CacheDecoder {
                     "\"ServeStale\" serves values from the near cache, which is not enabled;"
                             + " set nearCache to {\"enabled\": true}, or use another mode");
         }
-        return new OnRedisFailure(mode, node.duration("staleFor", Duration.ofMinutes(10), MILLISECOND));
+        return new OnRedisFailure(mode, node.duration("staleFor", Duration.ofMinutes(10), MILLISECOND), purge);
     }
 
     private static StampedeProtection stampedeProtection(DocumentNode node) {

@@ -380,10 +380,17 @@ public record CacheEntry(
      *
      * @param mode     {@link Mode}
      * @param staleFor how long after its near ttl a value is served; null unless the mode is ServeStale
+     * @param purgeOnOverflow whether the cache is purged if an instance cannot remember all failed invalidations
      */
     public record OnRedisFailure(
             Mode mode,
-            @JsonInclude(JsonInclude.Include.NON_NULL) Duration staleFor) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) Duration staleFor,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean purgeOnOverflow) {
+        /** Creates the settings of a cache that is not purged on overflow. */
+        public OnRedisFailure(Mode mode, Duration staleFor) {
+            this(mode, staleFor, false);
+        }
+
         /** The behavior of reads while Redis is unavailable. */
         public enum Mode {
             /** The loader is called, and its value is not stored. */

@@ -42,6 +42,9 @@ public final class Features {
     /** A cache bounds its concurrent loads. */
     public static final String LOAD_LIMIT = "loadLimit";
 
+    /** A cache is purged if too many invalidations are pending. */
+    public static final String PURGE_ON_OVERFLOW = "purgeOnOverflow";
+
     /** The instance can record traffic for {@code kubectl redtier advise}. */
     public static final String RECORDING = "recording";
 
@@ -58,6 +61,7 @@ public final class Features {
             MAX_DEAD_LETTERS,
             PAUSED,
             LOAD_LIMIT,
+            PURGE_ON_OVERFLOW,
             RECORDING);
 
     private Features() {}
@@ -109,6 +113,9 @@ public final class Features {
         }
         if (cache.loadLimit() != null) {
             used.add(LOAD_LIMIT);
+        }
+        if (cache.onRedisFailure().purgeOnOverflow()) {
+            used.add(PURGE_ON_OVERFLOW);
         }
         return used;
     }

@@ -115,6 +115,7 @@ class PolicyDocumentsTest {
         /caches/products/readFrom | "Replica" | caches.products.readFrom: "Replica" is not supported; use one of [Primary, PreferReplica]
         /caches/products/warmUp | {"limit": 0} | caches.products.warmUp.limit: 0 is out of range; use an integer from 1 to 100000
         /caches/products/onRedisFailure | {"mode": "ServeStale"} | caches.products.onRedisFailure.mode: "ServeStale" serves values from the near cache, which is not enabled; set nearCache to {"enabled": true}, or use another mode
+        /caches/products/onRedisFailure | {"mode": "Fail", "purgeOnOverflow": true} | caches.products.onRedisFailure.purgeOnOverflow: has no effect with mode Fail; remove it or change the mode
         /caches/products/onRedisFailure | {"mode": "Fail", "staleFor": "1m"} | caches.products.onRedisFailure.staleFor: applies only to mode ServeStale; remove it or change the mode
         /caches/products/stampedeProtection/beta | 0 | caches.products.stampedeProtection.beta: 0 is not a number greater than 0; use a number such as 1.0
         /caches/products/storage/maxValueSize | "1MB" | caches.products.storage.maxValueSize: "1MB" is not a valid size; use a number of bytes or a Kubernetes quantity such as "4Ki" or "1Mi"

@@ -102,6 +102,10 @@ public interface DeclaredCaches {
         @WithName("on-redis-failure.stale-for")
         Optional<String> onRedisFailureStaleFor();
 
+        /** Whether the cache is purged if more invalidations fail than this process can remember. */
+        @WithName("on-redis-failure.purge-on-overflow")
+        Optional<Boolean> onRedisFailurePurgeOnOverflow();
+
         /** What a write through the library does with the cached value: Delete or Update. */
         Optional<String> invalidation();
 
