@@ -68,7 +68,8 @@ public interface Cache<T> {
     /**
      * Removes many values like {@link #invalidate}, with one round trip per 1000 keys.
      *
-     * @return false if Redis is unavailable. Old values may then be served until their TTL expires
+     * @return false if Redis is unavailable. This process then repeats the
+     *     invalidation, and meanwhile treats the affected values as absent
      */
     boolean invalidateAll(Collection<String> keys);
 
@@ -106,8 +107,8 @@ public interface Cache<T> {
      * if writes to the key overlap, because only the origin knows their order.
      *
      * @param value the new value, or null if the item no longer exists
-     * @return false if Redis was unavailable after the writer had succeeded. An old value may then be served until its
-     *     TTL expires
+     * @return false if Redis was unavailable after the writer had succeeded. This process then repeats the
+     *     invalidation, and meanwhile treats the affected values as absent
      * @throws CacheWriteException if the writer threw a checked exception. Unchecked exceptions pass unchanged
      * @throws IllegalArgumentException if the value cannot be written as JSON. The writer is not called
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}, before the writer is called
@@ -118,7 +119,8 @@ public interface Cache<T> {
      * Removes a value. Call this method after the origin has changed. A load that is in progress does not store its
      * result.
      *
-     * @return false if Redis is unavailable. An old value may then be served until its TTL expires
+     * @return false if Redis is unavailable. This process then repeats the
+     *     invalidation, and meanwhile treats the affected values as absent
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     boolean invalidate(String key);
@@ -128,7 +130,8 @@ public interface Cache<T> {
      * This process sees the effect immediately. Other processes see it within a second, or immediately if they have a
      * near cache.
      *
-     * @return false if Redis is unavailable. Old values may then be served until their TTL expires
+     * @return false if Redis is unavailable. This process then repeats the
+     *     invalidation, and meanwhile treats the affected values as absent
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
     boolean invalidateAll();
@@ -163,7 +166,7 @@ public interface Cache<T> {
      * Invalidates all values with any of these tags, in all caches of this cache's policy, with the guarantees of {@link
      * Cache#invalidateAll()}. Call it after the origin has changed. The cost does not depend on the number of values.
      *
-     * @return false if Redis or the policy is unavailable: old values may then be served until their TTL expires
+     * @return false if Redis or the policy is unavailable. Without Redis, this process repeats the invalidation
      * @throws IllegalArgumentException  if a tag is invalid; nothing is invalidated then
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */

@@ -14,8 +14,8 @@ import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
 final class AsyncPolicyCache<T> implements AsyncCache<T> {
@@ -149,10 +149,10 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         EncodedEntry<T> encoded =
                 EntryEncoder.encode(snapshot, key, value, snapshot.version(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
-        CompletableFuture<?> call = encoded == null
+        Supplier<CompletableFuture<Object>> call = () -> encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())
                 : store.eval(operations.calls(), CacheStore.STORE, store.putCall(encoded.parts(), encoded.ttl()));
-        return changed(snapshot, "store a value", call, key).thenApply(done -> {
+        return Change.put(snapshot, key).runAsync(call).thenApply(done -> {
             RecordedStores.written(snapshot, key, encoded);
             return done && (encoded != null || value == null);
         });
@@ -167,11 +167,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                 return CompletableFuture.completedFuture(false);
             }
             CacheStore store = snapshot.store(key);
-            return changed(
-                    snapshot,
-                    "invalidate a value",
-                    store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall()),
-                    key);
+            return Change.invalidation(snapshot, key)
+                    .runAsync(() -> store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall()));
         });
     }
 
@@ -182,15 +179,12 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);
             }
-            return changed(
-                    snapshot,
-                    "invalidate all values",
-                    snapshot.generations()
-                            .next(
-                                    operations.calls(),
-                                    snapshot.policy().ttl(),
-                                    snapshot.channel(),
-                                    InvalidationListener.generationMessage(name)));
+            return Change.purge(snapshot).runAsync(() -> snapshot.generations()
+                    .next(
+                            operations.calls(),
+                            snapshot.policy().ttl(),
+                            snapshot.channel(),
+                            InvalidationListener.generationMessage(name)));
         });
     }
 
@@ -212,20 +206,5 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     @Override
     public CompletionStage<Boolean> invalidateTags(Collection<String> tags) {
         return tagLogs.invalidateAsync(name, tags, operations);
-    }
-
-    /** Ends a change as {@link CacheSnapshot#change} does. */
-    private static CompletableFuture<Boolean> changed(
-            CacheSnapshot<?> snapshot, String what, CompletableFuture<?> call, String... keys) {
-        return call.handle((reply, failure) -> snapshot.change(
-                what,
-                () -> {
-                    if (failure != null) {
-                        throw AsyncOperations.cause(failure) instanceof RuntimeException e
-                                ? e
-                                : new CompletionException(failure);
-                    }
-                },
-                keys));
     }
 }

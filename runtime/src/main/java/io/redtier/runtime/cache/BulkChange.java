@@ -30,10 +30,10 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
             }
         });
         toStore.keySet().removeAll(unstorable);
-        boolean done = invalidateAll(unstorable);
+        boolean done = delete(unstorable, Change.Kind.PUT);
         for (List<String> keys : BatchSizer.split(
                 toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
-            done &= snapshot.change("store values", () -> store(keys, toStore), keys.toArray(String[]::new));
+            done &= Change.of(snapshot, Change.Kind.PUT, keys).run(() -> store(keys, toStore));
         }
         toStore.forEach((key, encoded) -> RecordedStores.written(snapshot, key, encoded));
         return done && unstorable.stream().allMatch(key -> values.get(key) == null);
@@ -55,15 +55,17 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
 
     /** Whether Redis was available. */
     boolean invalidateAll(Collection<String> all) {
+        return delete(all, Change.Kind.INVALIDATION);
+    }
+
+    private boolean delete(Collection<String> all, Change.Kind kind) {
         boolean done = true;
         for (List<String> keys : BatchSizer.split(all)) {
             List<ScriptBatch.Call> calls = keys.stream()
                     .map(key -> snapshot.store(key).invalidateCall())
                     .toList();
-            done &= snapshot.change(
-                    "invalidate values",
-                    () -> ScriptBatch.run(snapshot.redis(), CacheStore.INVALIDATE, calls),
-                    keys.toArray(String[]::new));
+            done &= Change.of(snapshot, kind, keys)
+                    .run(() -> ScriptBatch.run(snapshot.redis(), CacheStore.INVALIDATE, calls));
         }
         return done;
     }

@@ -10,10 +10,12 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
 import java.time.Clock;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * @param hotKeys     counts the keys that are read
  * @param tap         records events for advice
  * @param generations the current generation of the cache
+ * @param pending     the invalidations that Redis has not confirmed
  * @param tagging     gives values their tags, and checks them
  * @param expiry      gives values their TTL; null if the caller sets none
  * @param near        the near cache; null if the policy has none
@@ -57,6 +60,7 @@ record CacheSnapshot<T>(
         HotKeys hotKeys,
         CacheTap tap,
         Generations generations,
+        PendingSet pending,
         Tagging<T> tagging,
         CacheExpiry<? super T> expiry,
         NearCache<T> near,
@@ -78,7 +82,8 @@ record CacheSnapshot<T>(
                 KeySchema.cacheKey(policy.keyPrefix(), name, key),
                 channel(),
                 near == null ? NOWHERE : InvalidationListener.keyMessage(name, key),
-                tagging.log());
+                tagging.log(),
+                pending.hides(key));
     }
 
     /** Returns the same cache for a caller whose values also get these tags. */
@@ -102,6 +107,7 @@ record CacheSnapshot<T>(
                 hotKeys,
                 tap,
                 generations,
+                pending,
                 viewTagging,
                 viewExpiry,
                 near,
@@ -193,7 +199,11 @@ record CacheSnapshot<T>(
 
     /** Returns whether an entry in Redis is valid. In a cache with tags, an entry whose tags are unknown is not. */
     boolean accepts(CacheStore store, EntryMetadata metadata) {
-        if (tagging.isEnabled() == (metadata.tags() == null)) {
+        if (store.outdated() || tagging.isEnabled() == (metadata.tags() == null)) {
+            return false;
+        }
+        if (metadata.tags() != null && pending.hidesAny(metadata.tags().hashes())) {
+            tagging.log().reject(store.valueKey(), metadata.tags());
             return false;
         }
         generations.observe(metadata.generation());
@@ -225,11 +235,16 @@ record CacheSnapshot<T>(
 
     /** A fresh value of the near cache, or null. */
     NearCache.Entry<T> nearEntry(String key) {
-        return near == null ? null : unlessInvalidated(near.fresh(key, generations.current()));
+        return near == null || pending.hides(key) ? null : unlessInvalidated(near.fresh(key, generations.current()));
     }
 
     private NearCache.Entry<T> unlessInvalidated(NearCache.Entry<T> entry) {
-        return entry == null || tagging.isCurrent(entry.tags()) ? entry : null;
+        return entry == null || isCurrent(entry.tags()) ? entry : null;
+    }
+
+    /** Returns whether no known or pending invalidation applies to these tags, which may be null. */
+    boolean isCurrent(EntryTags tags) {
+        return tags == null || (!pending.hidesAny(tags.hashes()) && tagging.isCurrent(tags));
     }
 
     /** As {@link #nearEntry}, counted. Every read begins with this. */
@@ -257,33 +272,7 @@ record CacheSnapshot<T>(
     /** As {@link #stale}, not counted. */
     NearCache.Entry<T> staleEntry(String key) {
         boolean allowed = near != null && policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.ServeStale;
-        return allowed ? unlessInvalidated(near.stale(key, generations.current())) : null;
-    }
-
-    /**
-     * Changes entries in Redis and invalidates them in the near cache; returns whether Redis was available.
-     *
-     * @param what for the log
-     */
-    boolean change(String what, Runnable call, String... keys) {
-        try {
-            call.run();
-            return true;
-        } catch (RedisUnavailableException e) {
-            failIfConfigured(e);
-            LOG.warn(
-                    "cache \"{}\" could not {}, so the previous value may be served for up to {}: {}",
-                    name,
-                    what,
-                    policy.ttl(),
-                    e.getMessage());
-            return false;
-        } finally {
-            // Last, since until then the old value can be read once more; also after a failure.
-            for (String key : keys) {
-                invalidateNear(key);
-            }
-        }
+        return allowed && !pending.hides(key) ? unlessInvalidated(near.stale(key, generations.current())) : null;
     }
 
     NearCache.Mark mark(String key) {

@@ -123,6 +123,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 policies.reports().hotKeys(name),
                 policies.taps().cache(name),
                 generations,
+                workers.pending().of(name),
                 new Tagging<>(tagLog, null),
                 null,
                 near,

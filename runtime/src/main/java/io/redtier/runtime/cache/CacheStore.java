@@ -29,8 +29,16 @@ import java.util.concurrent.TimeUnit;
  * @param channel  where invalidations are published; empty: nowhere
  * @param message  invalidates this entry
  * @param tagLog   null if the cache has no tags
+ * @param outdated whether an invalidation was pending before the entry was read, so that its value counts as absent
  */
-record CacheStore(RedisConnection redis, boolean hash, String valueKey, String channel, String message, TagLog tagLog) {
+record CacheStore(
+        RedisConnection redis,
+        boolean hash,
+        String valueKey,
+        String channel,
+        String message,
+        TagLog tagLog,
+        boolean outdated) {
     static final Script LEASE = Script.load("cache_lease");
     static final Script STORE = Script.load("cache_store");
     static final Script INVALIDATE = Script.load("cache_invalidate");
@@ -93,7 +101,7 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
                 bytes(lease.toMillis()),
                 bytes(exclusive ? "1" : "0"),
                 bytes(hash ? "h" : "s"),
-                bytes(generation),
+                bytes(outdated ? Long.MAX_VALUE : generation),
                 bytes(longest)));
         if (tagLog != null) {
             arguments.add(bytes(tagLog.acceptedFrom(valueKey)));
@@ -124,6 +132,11 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
     /** Stores a loaded value, if the lease is still held. */
     boolean storeUnderLease(String owner, List<byte[]> parts, Duration ttl) {
         return isOne(eval(STORE, storeCall(owner, parts, ttl)));
+    }
+
+    /** As {@link #storeUnderLease}, and removes the previous value from all near caches. */
+    boolean putUnderLease(String owner, List<byte[]> parts, Duration ttl) {
+        return isOne(eval(STORE, storeCall(owner, channel, parts, ttl)));
     }
 
     /** Deletes the value, since the load found nothing to store, if the lease is still held. */
@@ -180,7 +193,12 @@ record CacheStore(RedisConnection redis, boolean hash, String valueKey, String c
     }
 
     ScriptBatch.Call invalidateCall() {
-        return call(bytes(channel), bytes(message));
+        return invalidateCall(valueKey, channel, message);
+    }
+
+    static ScriptBatch.Call invalidateCall(String valueKey, String channel, String message) {
+        return new ScriptBatch.Call(
+                List.of(valueKey, KeySchema.leaseKey(valueKey)), List.of(bytes(channel), bytes(message)));
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.redtier.runtime.cache;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
@@ -39,6 +41,7 @@ public final class CacheWorkers implements AutoCloseable {
     private final NearHits nearHits;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final PendingInvalidations pending;
     private final TagLogs tagLogs;
     private final ExecutorService loaders;
     private final ScheduledExecutorService renewals;
@@ -51,13 +54,14 @@ public final class CacheWorkers implements AutoCloseable {
      * @param policies gives the clusters' connections
      * @param time     clock of the lease renewals
      */
-    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits) {
+    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits, MeterRegistry registry) {
         this.policies = policies;
         this.nearHits = nearHits;
         this.notCached = new NotCachedReasons(time.clock());
         policies.reports().notCached(notCached::recent);
         this.renewals = time.scheduler("redtier-cache-hold", 1);
-        this.tagLogs = new TagLogs(policies, renewals);
+        this.pending = new PendingInvalidations(registry, new InvalidationSender(policies, this));
+        this.tagLogs = new TagLogs(policies, renewals, pending);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
@@ -102,6 +106,11 @@ public final class CacheWorkers implements AutoCloseable {
 
     public NearCacheBudget nearCacheBudget() {
         return nearCacheBudget;
+    }
+
+    /** Returns the pending invalidations. The owner closes them last, because jobs that are ending still invalidate. */
+    public PendingInvalidations pending() {
+        return pending;
     }
 
     public TagLogs tagLogs() {

@@ -4,8 +4,11 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.invalidation.PendingSet;
+import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -64,13 +67,18 @@ public final class ExclusiveEntry {
             return true;
         }
         EncodedEntry<LabeledEntry> encoded = EntryEncoder.encode(snapshot, key, entry, snapshot.version(), 0);
+        PendingSet.Attempt put = snapshot.pending().beginPut(Target.keys(List.of(key)));
+        boolean stored = false;
         try {
-            return encoded == null || load.store().storeUnderLease(load.owner(), encoded.parts(), encoded.ttl());
+            put.ready().join();
+            stored = encoded != null && load.store().putUnderLease(load.owner(), encoded.parts(), encoded.ttl());
+            return encoded == null || stored;
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             return true;
         } finally {
             snapshot.invalidateNear(key);
+            put.end(stored);
             RecordedStores.written(snapshot, key, encoded);
         }
     }

@@ -134,13 +134,18 @@ final class Generations {
     long latest() {
         if (isAged()) {
             try {
-                long before = System.nanoTime();
-                update(redis.get(key), before);
+                fetch();
             } catch (RedisUnavailableException e) {
                 LOG.debug("could not refresh the cache generation {}", key, e);
             }
         }
         return current.get();
+    }
+
+    /** Refreshes the local copy, and fails if Redis is unavailable. */
+    void fetch() {
+        long before = System.nanoTime();
+        update(redis.get(key), before);
     }
 
     /** As {@link #latest}, for callers that hold no thread: {@link #current} is the latest then. Never fails. */

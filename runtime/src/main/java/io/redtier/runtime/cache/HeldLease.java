@@ -20,7 +20,7 @@ record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt, bool
 
     @Override
     public boolean storeAt(String key, T value, Duration kept) {
-        return PolicySteps.put(load.snapshot(), key, value, load.version(), kept);
+        return new StepWrite<>(key, value, kept).put(load.snapshot(), load.version());
     }
 
     @Override
@@ -34,8 +34,9 @@ record HeldLease<T>(LeasedLoad<T> load, boolean background, long startedAt, bool
     public boolean isInvalidated(Collection<String> tags) {
         Tagging<T> tagging = load.snapshot().tagging();
         return tagging.isEnabled()
-                && !tagging.isCurrent(
-                        new EntryTags(TagNames.hashes(tags), load.version().tagPosition()));
+                && !load.snapshot()
+                        .isCurrent(new EntryTags(
+                                TagNames.hashes(tags), load.version().tagPosition()));
     }
 
     @Override

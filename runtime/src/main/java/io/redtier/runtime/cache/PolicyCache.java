@@ -183,16 +183,13 @@ public final class PolicyCache<T> implements Cache<T> {
         EncodedEntry<T> encoded =
                 EntryEncoder.encode(snapshot, key, value, snapshot.latestVersion(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
-        boolean done = snapshot.change(
-                "store a value",
-                () -> {
-                    if (encoded == null) {
-                        store.invalidate();
-                    } else {
-                        store.put(encoded.parts(), encoded.ttl());
-                    }
-                },
-                key);
+        boolean done = Change.put(snapshot, key).run(() -> {
+            if (encoded == null) {
+                store.invalidate();
+            } else {
+                store.put(encoded.parts(), encoded.ttl());
+            }
+        });
         RecordedStores.written(snapshot, key, encoded);
         return done && (encoded != null || value == null);
     }
@@ -215,14 +212,14 @@ public final class PolicyCache<T> implements Cache<T> {
         if (snapshot == null) {
             return false;
         }
-        return snapshot.change("invalidate a value", snapshot.store(key)::invalidate, key);
+        return Change.invalidation(snapshot, key).run(snapshot.store(key)::invalidate);
     }
 
     @Override
     public boolean invalidateAll() {
         CacheSnapshot<T> snapshot = snapshots.current();
         return snapshot != null
-                && snapshot.change("invalidate all values", () -> snapshot.generations()
+                && Change.purge(snapshot).run(() -> snapshot.generations()
                         .next(
                                 snapshot.policy().ttl(),
                                 snapshot.channel(),

@@ -11,6 +11,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
@@ -31,6 +32,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private final String name;
     private final CacheMeters meters;
     private final CacheTap tap;
+    private final PendingSet pending;
     private final CacheSnapshots<T> snapshots;
 
     /**
@@ -51,6 +53,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             CacheWorkers workers,
             Time time) {
         this.name = name;
+        this.pending = workers.pending().of(name);
         this.tap = policies.taps().cache(name);
         this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
         this.snapshots = new CacheSnapshots<>(name, new ValueCodec<>(json, type), policies, meters, workers, time);
@@ -330,31 +333,27 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     @Override
     public boolean put(String key, T value, Duration kept) {
         CacheSnapshot<T> snapshot = snapshots.current();
-        return snapshot != null && put(snapshot, key, value, snapshot.latestVersion(), kept);
-    }
-
-    static <T> boolean put(CacheSnapshot<T> snapshot, String key, T value, CacheVersion version, Duration kept) {
-        KeyLength.check("cache", snapshot.name(), key);
-        EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
-        boolean done = encoded != null
-                && changed(
-                        snapshot, "store a value", () -> snapshot.store(key).put(encoded.parts(), encoded.ttl()), key);
-        RecordedStores.written(snapshot, key, encoded);
-        return done;
+        return snapshot != null && new StepWrite<>(key, value, kept).put(snapshot, snapshots);
     }
 
     @Override
     public boolean invalidate(String key) {
-        KeyLength.check("cache", name, key);
-        CacheSnapshot<T> snapshot = snapshots.current();
-        return snapshot != null && changed(snapshot, "invalidate a value", snapshot.store(key)::invalidate, key);
+        return delete(key, Change.Kind.INVALIDATION);
     }
 
-    private static boolean changed(CacheSnapshot<?> snapshot, String what, Runnable call, String key) {
-        try {
-            return snapshot.change(what, call, key);
-        } catch (RedisUnavailableException e) {
-            return false;
-        }
+    /** Deletes the value that a put could not replace. Unlike {@link #invalidate}, a failure is not repeated. */
+    public boolean deleteOnce(String key) {
+        return delete(key, Change.Kind.PUT);
+    }
+
+    private boolean delete(String key, Change.Kind kind) {
+        KeyLength.check("cache", name, key);
+        CacheSnapshot<T> snapshot = snapshots.current();
+        return snapshot != null && Change.of(snapshot, kind, List.of(key)).tryRun(snapshot.store(key)::invalidate);
+    }
+
+    /** Returns the invalidations that Redis has not confirmed. */
+    public PendingSet pending() {
+        return pending;
     }
 }

@@ -4,6 +4,7 @@ import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.Invalidation;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -69,18 +70,9 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
 
     private boolean end(LoadBlock block, EncodedEntry<T> encoded) {
         try {
-            block.end(encoded);
-            return true;
-        } catch (RedisUnavailableException e) {
-            LOG.warn(
-                    "cache \"{}\" could not store a change; if the previous value"
-                            + " is still cached, it may be served for up to {}: {}",
-                    snapshot.name(),
-                    snapshot.policy().ttl(),
-                    e.getMessage());
-            return false;
+            return Change.of(snapshot, Change.Kind.PUT_AFTER_WRITE, List.of(key))
+                    .tryRun(() -> block.end(encoded));
         } finally {
-            snapshot.invalidateNear(key);
             RecordedStores.written(snapshot, key, encoded);
         }
     }

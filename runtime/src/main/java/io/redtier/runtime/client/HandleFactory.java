@@ -110,7 +110,7 @@ public final class HandleFactory implements AutoCloseable {
         this.time = time;
         this.backgroundTasks = new BackgroundTasks(time);
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
-        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own));
+        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own), meters);
         this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
         InMemoryDecisions inMemory =
                 new InMemoryDecisions(limitsInMemory, policies, backgroundTasks.operations, meters, time);
@@ -258,6 +258,7 @@ public final class HandleFactory implements AutoCloseable {
     @Override
     public void close() {
         backgroundTasks.close();
+        cacheWorkers.pending().close();
         policies.close();
     }
 

@@ -80,8 +80,13 @@ public final class TagLog {
         if (index.isCurrent(tags)) {
             return true;
         }
-        rejected.accumulateAndGet(slot(redisKey), tags.position() + 1, Math::max);
+        reject(redisKey, tags);
         return false;
+    }
+
+    /** Makes the lease script treat a value that was just read as absent. */
+    public void reject(String redisKey, EntryTags tags) {
+        rejected.accumulateAndGet(slot(redisKey), tags.position() + 1, Math::max);
     }
 
     /** Returns the position below which the lease script must treat a value as absent, because it cannot check tags. */
@@ -167,6 +172,13 @@ public final class TagLog {
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
     }
 
+    /** As {@link #invalidate} for at most one call's tags. Runs in the caller's thread, so it also works at shutdown. */
+    void invalidateNow(Map<String, CacheEntry> caches, long[] hashes) {
+        TagCalls.Call logged = TagCalls.invalidate(caches, hashes, index.position(), seen.get());
+        invalidated(hashes, (List<?>) redis.eval(scriptCall(LOG, logged), Repeat.SAFE));
+        TagCalls.generations(caches).forEach(call -> redis.eval(scriptCall(GENERATION, call), Repeat.SAFE));
+    }
+
     private void invalidated(long[] hashes, List<?> reply) {
         addUpTo(hashes, (Long) reply.get(1));
         if (!apply(reply)) {
@@ -198,8 +210,12 @@ public final class TagLog {
     }
 
     private CompletableFuture<Object> eval(Script script, TagCalls.Call call) {
+        return calls.eval(redis, scriptCall(script, call), Repeat.SAFE);
+    }
+
+    private static ScriptCall scriptCall(Script script, TagCalls.Call call) {
         List<byte[]> arguments =
                 call.arguments().stream().map(ScriptValues::bytes).toList();
-        return calls.eval(redis, new ScriptCall(script, call.keys(), arguments, null), Repeat.SAFE);
+        return new ScriptCall(script, call.keys(), arguments, null);
     }
 }

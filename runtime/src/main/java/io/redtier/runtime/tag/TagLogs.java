@@ -4,10 +4,13 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.invalidation.PendingInvalidations;
+import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +29,7 @@ public final class TagLogs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TagLogs.class);
 
     private final PolicyStore policies;
+    private final PendingInvalidations pending;
     /** Separate from the application's callbacks, because a blocking read may wait for these calls in a callback. */
     private final AsyncCalls calls;
 
@@ -33,7 +37,8 @@ public final class TagLogs implements AutoCloseable {
 
     private record Place(RedisConnection redis, String keyPrefix) {}
 
-    public TagLogs(PolicyStore policies, ScheduledExecutorService timer) {
+    public TagLogs(PolicyStore policies, ScheduledExecutorService timer, PendingInvalidations pending) {
+        this.pending = pending;
         this.policies = policies;
         this.calls = new AsyncCalls(Runnable::run, timer);
     }
@@ -111,17 +116,30 @@ public final class TagLogs implements AutoCloseable {
         CacheEntry any = caches.values().iterator().next();
         return of(active.redis(any.cluster()), any.keyPrefix())
                 .invalidate(caches, hashes)
-                .handle((done, failure) -> failure == null || failed(caches, AsyncOperations.cause(failure)));
+                .handle((done, failure) -> failure == null || failed(caches, hashes, AsyncOperations.cause(failure)));
     }
 
-    private static boolean failed(Map<String, CacheEntry> caches, Throwable cause) {
+    /** Repeats the failed invalidation of a cache's tags, and throws if Redis is unavailable. */
+    public void repeat(ActivePolicy active, String cache, long[] hashes) {
+        Map<String, CacheEntry> caches = active.document().caches();
+        CacheEntry own = caches.get(cache);
+        Predicate<CacheEntry> sameLog = other ->
+                other.cluster().equals(own.cluster()) && other.keyPrefix().equals(own.keyPrefix());
+        TagLog log = of(active.redis(own.cluster()), own.keyPrefix());
+        groups(caches, sameLog).forEach(group -> log.invalidateNow(group, hashes));
+    }
+
+    private boolean failed(Map<String, CacheEntry> caches, long[] hashes, Throwable cause) {
         boolean mustFail = caches.values().stream()
                 .anyMatch(cache -> cache.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail);
         if (mustFail || !(cause instanceof RedisUnavailableException)) {
             throw new CompletionException(cause);
         }
+        List<Target> tags =
+                Arrays.stream(hashes).<Target>mapToObj(Target.Tag::new).toList();
+        caches.forEach((name, policy) -> pending.of(name).add(policy, tags, null));
         LOG.warn(
-                "could not invalidate tags, so the caches {} may serve outdated values until their TTL expires: {}",
+                "could not invalidate tags, so the caches {} may serve outdated values until this instance has repeated the invalidation: {}",
                 caches.keySet(),
                 cause.getMessage());
         return false;

@@ -39,13 +39,9 @@ record CachePurge(List<String> caches, Function<String, CompletionStage<Boolean>
 
     private Future<Boolean> purge(String cache) {
         return Future.fromCompletionStage(invalidateAll.apply(cache), Vertx.currentContext())
-                .otherwise(false)
-                .onSuccess(purged -> {
-                    if (!purged) {
-                        LOG.warn(
-                                "could not purge the cache \"{}\", so outdated values may be served; run kubectl redtier purge when Redis is available",
-                                cache);
-                    }
-                });
+                .onFailure(failure -> LOG.warn(
+                        "could not purge the cache \"{}\", so outdated values may be served; run kubectl redtier purge when Redis is available",
+                        cache))
+                .otherwise(false);
     }
 }

@@ -5,6 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.invalidation.Renewal;
+import io.redtier.runtime.invalidation.Target;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +93,13 @@ final class PathVersions {
 
     /** @param expiring is told once about a version that is about to expire, to pass it to {@link #refresh}; may be null */
     String cached(CacheRule cacheRule, String path, BiConsumer<CacheRule, Known> expiring) {
+        if (cacheRule.steps() instanceof PolicySteps<?> steps && steps.pending().isActive()) {
+            // Redis still has the previous version of a path whose invalidation is pending.
+            Renewal pending = steps.pending().renewal(new Target.Version(ResponseKeys.ofPathVersion(path)));
+            if (pending != null && pending.marker() instanceof PathVersion version) {
+                return version.id();
+            }
+        }
         Known known = cached.getIfPresent(key(cacheRule, path));
         long age = known == null ? Long.MAX_VALUE : nanoTime.getAsLong() - known.since;
         if (age >= MAX_AGE_NANOS) {

@@ -2,9 +2,10 @@ package io.redtier.sidecar.cache;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Sized;
+import io.redtier.runtime.invalidation.VersionMarker;
 import java.util.List;
+import java.util.UUID;
 
 /** An entry of a response cache: a response, the {@code Vary} headers that its key depends on, or the version of a path. */
 @JsonSerialize(converter = ResponseCacheCodec.Encoder.class)
@@ -30,5 +31,10 @@ public sealed interface ResponseCacheEntry extends Sized
      *
      * @param id unique
      */
-    record PathVersion(String id) implements ResponseCacheEntry, CacheSteps.Marker {}
+    record PathVersion(String id) implements ResponseCacheEntry, VersionMarker<PathVersion> {
+        @Override
+        public PathVersion renewed() {
+            return new PathVersion(UUID.randomUUID().toString());
+        }
+    }
 }

@@ -1,0 +1,125 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.invalidation.PendingSet;
+import io.redtier.runtime.invalidation.Renewal;
+import io.redtier.runtime.invalidation.Target;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One put or invalidation. It updates the near cache and the pending invalidations with the outcome of its call to Redis.
+ *
+ * @param renewal null unless the target is a version
+ */
+record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewal renewal) {
+    private static final Logger LOG = LoggerFactory.getLogger(Change.class);
+
+    enum Kind {
+        INVALIDATION,
+        /** The cache may hold the only copy of the previous value, so a failure deletes nothing. */
+        PUT,
+        /** The origin has changed, so a failure leaves an outdated value. */
+        PUT_AFTER_WRITE
+    }
+
+    static Change invalidation(CacheSnapshot<?> snapshot, String key) {
+        return of(snapshot, Kind.INVALIDATION, List.of(key));
+    }
+
+    /** A framework puts what a method has written to the origin. */
+    static Change put(CacheSnapshot<?> snapshot, String key) {
+        return of(snapshot, snapshot.codec() instanceof LabeledCodec ? Kind.PUT_AFTER_WRITE : Kind.PUT, List.of(key));
+    }
+
+    static Change purge(CacheSnapshot<?> snapshot) {
+        return new Change(snapshot, Kind.INVALIDATION, List.of(Target.ALL), null);
+    }
+
+    static Change of(CacheSnapshot<?> snapshot, Kind kind, List<String> keys) {
+        return new Change(snapshot, kind, Target.keys(keys), null);
+    }
+
+    /**
+     * Makes the call, and returns whether Redis was available.
+     *
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
+     */
+    boolean run(Runnable call) {
+        PendingSet.Attempt attempt = begin();
+        attempt.ready().join();
+        return end(attempt, call);
+    }
+
+    /** As {@link #run}, but returns false with {@code onRedisFailure: Fail} too. */
+    boolean tryRun(Runnable call) {
+        try {
+            return run(call);
+        } catch (RedisUnavailableException e) {
+            warn(e, false);
+            return false;
+        }
+    }
+
+    /** As {@link #run}, without blocking. */
+    <R> CompletableFuture<Boolean> runAsync(Supplier<CompletableFuture<R>> call) {
+        PendingSet.Attempt attempt = begin();
+        // A copy, because a cancellation would otherwise skip the end.
+        return attempt.ready()
+                .thenCompose(ready -> call.get())
+                .handle((reply, failure) -> end(attempt, () -> rethrow(failure)))
+                .copy();
+    }
+
+    private static void rethrow(Throwable failure) {
+        if (failure != null) {
+            throw AsyncOperations.cause(failure) instanceof RuntimeException e ? e : new CompletionException(failure);
+        }
+    }
+
+    private PendingSet.Attempt begin() {
+        PendingSet pending = snapshot.pending();
+        return kind == Kind.INVALIDATION ? pending.beginInvalidation(targets) : pending.beginPut(targets);
+    }
+
+    private boolean end(PendingSet.Attempt attempt, Runnable call) {
+        boolean done = false;
+        try {
+            call.run();
+            done = true;
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            if (kind != Kind.PUT) {
+                snapshot.pending().add(snapshot.policy(), targets, renewal);
+            }
+            warn(e, kind != Kind.PUT);
+        } finally {
+            // After the call, since until then the old value can be read once more.
+            targets.forEach(this::invalidateNear);
+            attempt.end(done);
+        }
+        return done;
+    }
+
+    private void invalidateNear(Target target) {
+        if (target instanceof Target.Key key) {
+            snapshot.invalidateNear(key.key());
+        } else if (target instanceof Target.Version version) {
+            snapshot.invalidateNear(version.key());
+        }
+    }
+
+    private void warn(RedisUnavailableException cause, boolean repeated) {
+        LOG.warn(
+                "cache \"{}\" could not {} values, so previous values may be served until {}: {}",
+                snapshot.name(),
+                kind == Kind.INVALIDATION ? "invalidate" : "store",
+                repeated ? "this instance has repeated the invalidation" : "their TTL expires",
+                cause.getMessage());
+    }
+}

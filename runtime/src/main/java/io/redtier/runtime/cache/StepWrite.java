@@ -1,0 +1,48 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.invalidation.Renewal;
+import io.redtier.runtime.invalidation.Target;
+import io.redtier.runtime.invalidation.VersionMarker;
+import io.redtier.runtime.redis.KeyLength;
+import io.redtier.runtime.redis.ScriptBatch;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Stores a value or a marker for a caller of {@link PolicySteps}. Each put returns whether the value is stored.
+ *
+ * @param kept replaces the policy's TTL
+ */
+record StepWrite<T>(String key, T value, Duration kept) {
+    /** Stores a value that was loaded under a version of the cache. */
+    boolean put(CacheSnapshot<T> snapshot, CacheVersion version) {
+        return store(snapshot, version, Change.put(snapshot, key));
+    }
+
+    /** Stores a current value. A {@link VersionMarker} is an invalidation, and is renewed later if this call fails. */
+    boolean put(CacheSnapshot<T> snapshot, SnapshotSource<T> later) {
+        if (!(value instanceof VersionMarker<?> marker)) {
+            return put(snapshot, snapshot.latestVersion());
+        }
+        Renewal renewal = new Renewal(marker, () -> renewalCall(later.current(), marker));
+        Change change = new Change(snapshot, Change.Kind.INVALIDATION, List.of(new Target.Version(key)), renewal);
+        return store(snapshot, snapshot.latestVersion(), change);
+    }
+
+    private boolean store(CacheSnapshot<T> snapshot, CacheVersion version, Change change) {
+        KeyLength.check("cache", snapshot.name(), key);
+        EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
+        boolean done =
+                encoded != null && change.tryRun(() -> snapshot.store(key).put(encoded.parts(), encoded.ttl()));
+        RecordedStores.written(snapshot, key, encoded);
+        return done;
+    }
+
+    @SuppressWarnings("unchecked")
+    private ScriptBatch.Call renewalCall(CacheSnapshot<T> snapshot, VersionMarker<?> marker) {
+        EncodedEntry<T> encoded = snapshot == null
+                ? null
+                : EntryEncoder.encode(snapshot, key, (T) marker.renewed(), snapshot.version(), 0, kept);
+        return encoded == null ? null : snapshot.store(key).putCall(encoded.parts(), encoded.ttl());
+    }
+}

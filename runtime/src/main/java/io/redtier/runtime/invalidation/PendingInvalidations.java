@@ -1,0 +1,118 @@
+package io.redtier.runtime.invalidation;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.thread.DaemonThreads;
+import io.redtier.runtime.thread.Sleep;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repeats the failed invalidations of a process until Redis confirms them. A cache has a thread while it has any, so that
+ * a Redis that hangs delays no other cache. Thread-safe; to be closed before the connections.
+ */
+public final class PendingInvalidations implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingInvalidations.class);
+    private static final int MAX_BYTES =
+            (int) Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final int BATCH = 500;
+    private static final long PAUSE_MILLIS = 200;
+    private static final long CLOSE_POLL_MILLIS = 20;
+    /** Longer than the pause of a switchover. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+
+    private final MeterRegistry registry;
+    private final Sender sender;
+    private final Semaphore freeBytes = new Semaphore(MAX_BYTES);
+    private final Map<String, PendingSet> sets = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /** Carries out invalidations. */
+    public interface Sender {
+        /** @throws RedisUnavailableException unless Redis has confirmed all targets */
+        void send(String cache, List<Target> targets);
+    }
+
+    public PendingInvalidations(MeterRegistry registry, Sender sender) {
+        this.registry = registry;
+        this.sender = sender;
+    }
+
+    /** Returns the set of a cache, which all its types, views and policy documents share. */
+    public PendingSet of(String cache) {
+        return sets.computeIfAbsent(cache, this::create);
+    }
+
+    private PendingSet create(String cache) {
+        Counter dropped = Counter.builder("redtier.cache.invalidations.dropped")
+                .description("Failed invalidations that will not be repeated")
+                .tag("cache", cache)
+                .register(registry);
+        PendingSet created = new PendingSet(cache, freeBytes, dropped, set -> startSender(cache, set));
+        Gauge.builder("redtier.cache.invalidations.pending", created, PendingSet::size)
+                .description("Failed invalidations that are repeated until Redis confirms them")
+                .tag("cache", cache)
+                .register(registry);
+        return created;
+    }
+
+    private void startSender(String cache, PendingSet set) {
+        DaemonThreads.create(() -> drain(cache, set), "redtier-invalidations-" + cache)
+                .start();
+    }
+
+    private void drain(String cache, PendingSet set) {
+        do {
+            if (Sleep.forMillis(PAUSE_MILLIS) && !closed) {
+                sendAll(cache, set);
+            } else {
+                set.dropAll();
+            }
+        } while (!set.deactivateIfEmpty());
+    }
+
+    private void sendAll(String cache, PendingSet set) {
+        try {
+            List<Target> targets = set.targets();
+            // A shard that stays down must not keep the same targets from being tried.
+            Collections.shuffle(targets);
+            for (int from = 0; from < targets.size(); from += BATCH) {
+                send(cache, set.beginRepetition(targets.subList(from, Math.min(targets.size(), from + BATCH))));
+            }
+        } catch (RedisUnavailableException e) {
+            LOG.debug("cache \"{}\" could not complete its invalidations, retrying", cache, e);
+        } catch (RuntimeException | Error e) {
+            LOG.warn("cache \"{}\" could not complete its invalidations, retrying", cache, e);
+        }
+    }
+
+    private void send(String cache, PendingSet.Attempt attempt) {
+        boolean confirmed = false;
+        try {
+            sender.send(cache, attempt.targets());
+            confirmed = true;
+        } finally {
+            attempt.end(confirmed);
+        }
+    }
+
+    /** Waits a bounded time for the pending invalidations, and drops the rest. */
+    @Override
+    public void close() {
+        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        boolean waiting = true;
+        while (waiting && sets.values().stream().anyMatch(set -> set.size() > 0)) {
+            waiting = System.nanoTime() - deadline < 0 && Sleep.forMillis(CLOSE_POLL_MILLIS);
+        }
+        closed = true;
+        sets.values().forEach(PendingSet::dropAll);
+    }
+}

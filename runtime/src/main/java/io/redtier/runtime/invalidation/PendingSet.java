@@ -1,0 +1,267 @@
+package io.redtier.runtime.invalidation;
+
+import io.micrometer.core.instrument.Counter;
+import io.redtier.runtime.document.CacheEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The invalidations of one cache that Redis has not confirmed. Queries take no lock. Thread-safe. */
+public final class PendingSet {
+    private static final Logger LOG = LoggerFactory.getLogger(PendingSet.class);
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+    private static final int ENTRY_BYTES = 160;
+    private static final int RENEWAL_BYTES = 200;
+
+    private final String cache;
+    private final Semaphore freeBytes;
+    private final Counter droppedMeter;
+    private final Consumer<PendingSet> startSender;
+    private final AtomicLong dropped = new AtomicLong();
+    /** Changed under the lock, like all mutable state. */
+    private final Map<Target, Entry> entries = new ConcurrentHashMap<>();
+
+    /** All that a hit reads while nothing is pending. */
+    private volatile boolean active;
+
+    private long sequence;
+    private boolean warnedOfOverflow;
+
+    private static final class Entry {
+        volatile Renewal renewal;
+        /** Only a call that began after the last failure completes the entry. */
+        long failedAt;
+
+        int runningPuts;
+        CompletableFuture<Void> repetition = DONE;
+    }
+
+    /**
+     * @param freeBytes   shared by all caches
+     * @param startSender is called once for each period that {@link #deactivateIfEmpty} ends
+     */
+    PendingSet(String cache, Semaphore freeBytes, Counter droppedMeter, Consumer<PendingSet> startSender) {
+        this.cache = cache;
+        this.freeBytes = freeBytes;
+        this.droppedMeter = droppedMeter;
+        this.startSender = startSender;
+    }
+
+    /** Returns false if nothing is pending. */
+    public boolean isActive() {
+        return active;
+    }
+
+    /** Returns whether the cached value of a key is outdated. */
+    public boolean hides(String key) {
+        return active && (entries.containsKey(new Target.Key(key)) || entries.containsKey(Target.ALL));
+    }
+
+    /** Returns whether a value with these tags is outdated. */
+    public boolean hidesAny(long[] tags) {
+        return active && Arrays.stream(tags).anyMatch(hash -> entries.containsKey(new Target.Tag(hash)));
+    }
+
+    /** Returns how to complete a pending version; null if it is not pending. */
+    public Renewal renewal(Target.Version version) {
+        Entry entry = entries.get(version);
+        return entry == null ? null : entry.renewal;
+    }
+
+    /** Returns how many invalidations were dropped since the process started. */
+    public long dropped() {
+        return dropped.get();
+    }
+
+    /**
+     * Remembers failed invalidations, unless the cache has {@code onRedisFailure: Fail}.
+     *
+     * @param renewal null unless the target is a version
+     */
+    public synchronized void add(CacheEntry policy, List<Target> targets, Renewal renewal) {
+        if (policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail) {
+            return;
+        }
+        for (Target target : targets) {
+            if (entries.containsKey(target) || freeBytes.tryAcquire(bytes(target))) {
+                remember(target).renewal = renewal;
+            } else if (policy.http() != null
+                    || policy.onRedisFailure().purgeOnOverflow()
+                    || entries.containsKey(Target.ALL)) {
+                warnOfOverflow("will be purged when Redis is available");
+                remember(Target.ALL);
+                entries.keySet().stream()
+                        .filter(other -> !other.equals(Target.ALL))
+                        .forEach(this::remove);
+                break;
+            } else {
+                warnOfOverflow("drops further ones; purge the cache when Redis is available");
+                countDropped(1);
+            }
+        }
+        if (!active && !entries.isEmpty()) {
+            startSender.accept(this);
+            active = true;
+        }
+    }
+
+    private Entry remember(Target target) {
+        Entry entry = entries.computeIfAbsent(target, absent -> new Entry());
+        entry.failedAt = ++sequence;
+        return entry;
+    }
+
+    private void remove(Target target) {
+        entries.remove(target);
+        freeBytes.release(bytes(target));
+    }
+
+    private static int bytes(Target target) {
+        if (target instanceof Target.Key key) {
+            return ENTRY_BYTES + 2 * key.key().length();
+        }
+        if (target instanceof Target.Version version) {
+            return ENTRY_BYTES + RENEWAL_BYTES + 2 * version.key().length();
+        }
+        return target instanceof Target.Tag ? ENTRY_BYTES : 0;
+    }
+
+    private void warnOfOverflow(String consequence) {
+        if (!warnedOfOverflow) {
+            warnedOfOverflow = true;
+            LOG.warn("cache \"{}\" has too many pending invalidations, and {}", cache, consequence);
+        }
+    }
+
+    private void countDropped(int count) {
+        dropped.addAndGet(count);
+        droppedMeter.increment(count);
+    }
+
+    /** Begins a caller's invalidation. */
+    public Attempt beginInvalidation(List<Target> targets) {
+        return begin(Role.INVALIDATION, targets);
+    }
+
+    /** Begins a put. The targets are not deleted between {@link Attempt#ready} and {@link Attempt#end}. */
+    public Attempt beginPut(List<Target> targets) {
+        return begin(Role.PUT, targets);
+    }
+
+    /** Begins to repeat the targets that are still pending, and that no put is replacing. */
+    Attempt beginRepetition(List<Target> targets) {
+        return begin(Role.REPETITION, targets);
+    }
+
+    private enum Role {
+        INVALIDATION,
+        PUT,
+        REPETITION
+    }
+
+    private Attempt begin(Role role, List<Target> targets) {
+        if (!active) {
+            return new Attempt(role, Map.of(), 0, DONE);
+        }
+        synchronized (this) {
+            Map<Target, Entry> covered = new HashMap<>();
+            CompletableFuture<Void> repetition = role == Role.REPETITION ? new CompletableFuture<>() : DONE;
+            for (Target target : targets) {
+                Entry entry = entries.get(target);
+                if (entry == null
+                        || covered.containsKey(target)
+                        || (role == Role.REPETITION && entry.runningPuts > 0)) {
+                    continue;
+                }
+                covered.put(target, entry);
+                if (role == Role.REPETITION) {
+                    entry.repetition = repetition;
+                } else if (role == Role.PUT) {
+                    entry.runningPuts++;
+                    repetition = entry.repetition.isDone() ? repetition : entry.repetition;
+                }
+            }
+            return new Attempt(role, covered, sequence, repetition);
+        }
+    }
+
+    /** A call to Redis whose success completes the invalidations of its targets that had failed before it began. */
+    public final class Attempt {
+        private final Role role;
+        private final Map<Target, Entry> covered;
+        private final long beganAt;
+        private final CompletableFuture<Void> repetition;
+
+        private Attempt(Role role, Map<Target, Entry> covered, long beganAt, CompletableFuture<Void> repetition) {
+            this.role = role;
+            this.covered = covered;
+            this.beganAt = beganAt;
+            this.repetition = repetition;
+        }
+
+        /** Completes when a put cannot overtake a repeated deletion. Never fails. */
+        public CompletableFuture<Void> ready() {
+            return repetition;
+        }
+
+        List<Target> targets() {
+            return List.copyOf(covered.keySet());
+        }
+
+        /** Must be called exactly once. */
+        public void end(boolean succeeded) {
+            if (covered.isEmpty()) {
+                return;
+            }
+            synchronized (PendingSet.this) {
+                covered.forEach((target, entry) -> {
+                    entry.runningPuts -= role == Role.PUT ? 1 : 0;
+                    // An entry stays while it is being repeated, so that a put finds it and waits.
+                    boolean removable = role == Role.REPETITION || entry.repetition.isDone();
+                    if (succeeded && removable && entry.failedAt <= beganAt && entry.equals(entries.get(target))) {
+                        remove(target);
+                    }
+                });
+            }
+            if (role == Role.REPETITION) {
+                repetition.complete(null);
+            }
+        }
+    }
+
+    synchronized List<Target> targets() {
+        return new ArrayList<>(entries.keySet());
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    /** Returns whether the sender's work has ended. */
+    synchronized boolean deactivateIfEmpty() {
+        active = !entries.isEmpty();
+        warnedOfOverflow &= active;
+        return !active;
+    }
+
+    /** Drops all invalidations, because the library is closed. */
+    synchronized void dropAll() {
+        if (!entries.isEmpty()) {
+            LOG.warn(
+                    "cache \"{}\" loses {} pending invalidations at shutdown; purge the cache when Redis is available",
+                    cache,
+                    entries.size());
+            countDropped(entries.size());
+            entries.keySet().forEach(this::remove);
+        }
+    }
+}
