@@ -145,6 +145,7 @@ paths:
       tags: [caches]
       summary: Invalidates a value. A load in progress does not store its result.
       responses:
+        "202": {$ref: "#/components/responses/Pending"}
         "204": {description: The value is invalidated.}
         "400": {$ref: "#/components/responses/BadRequest"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -178,6 +179,7 @@ paths:
       tags: [caches]
       summary: Invalidates all values, or all HTTP responses, of a cache.
       responses:
+        "202": {$ref: "#/components/responses/Pending"}
         "204": {description: The cache is purged.}
         "400": {$ref: "#/components/responses/BadRequest"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -194,6 +196,7 @@ paths:
         content:
           application/json: {schema: {$ref: "#/components/schemas/Tags"}}
       responses:
+        "202": {$ref: "#/components/responses/Pending"}
         "204": {description: The tags are invalidated.}
         "400": {$ref: "#/components/responses/BadRequest"}
         "403": {$ref: "#/components/responses/Forbidden"}
@@ -445,6 +448,10 @@ components:
     id: {name: id, in: path, required: true, description: "The job's ID, as percent-encoded UTF-8.", schema: {type: string}}
 
   responses:
+    Pending:
+      description: Redis is unavailable. The sidecar repeats the invalidation, and meanwhile does not serve the values.
+      content:
+        application/json: {schema: {$ref: "#/components/schemas/Pending"}}
     BadRequest:
       description: "bad-request: the URL, a parameter or the body is invalid."
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
@@ -505,6 +512,11 @@ components:
             and store it with the lease. bypass: load the value, and do not store it.
         value: {$ref: "#/components/schemas/Json"}
         lease: {type: string}
+    Pending:
+      type: object
+      required: [pending]
+      properties:
+        pending: {type: boolean, description: Always true.}
     Written:
       type: object
       required: [stored]

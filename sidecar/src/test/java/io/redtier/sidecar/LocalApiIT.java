@@ -249,7 +249,7 @@ class LocalApiIT {
     }
 
     @Test
-    void withoutRedisEachCallFollowsItsPolicy(@TempDir Path directory) throws IOException {
+    void withoutRedisEachCallFollowsItsPolicy(@TempDir Path directory) throws Exception {
         String failing = "caches.strict.ttl=1h\ncaches.strict.on-redis-failure.mode=fail\n";
         try (ApiWorld down = new ApiWorld(directory, POLICIES + failing, ApiLimits.DEFAULT, Map.of())) {
             down.redis.close();
@@ -264,7 +264,10 @@ class LocalApiIT {
             assertThat(down.call("GET", "caches/strict/keys/1").problem()).isEqualTo("503 unavailable");
             assertThat(down.call("PUT", "caches/products/keys/1", "1").problem())
                     .isEqualTo("503 unavailable");
-            assertThat(down.call("DELETE", "caches/products/keys/1").problem()).isEqualTo("503 unavailable");
+            assertThat(down.management("/metrics")).containsPattern("invalidations_pending.cache=\"products\"[^ ]* 0");
+            assertThat(down.call("DELETE", "caches/products/keys/1").status()).isEqualTo(202);
+            assertThat(down.call("POST", "caches/products/purge").status()).isEqualTo(202);
+            assertThat(down.call("DELETE", "caches/strict/keys/1").problem()).isEqualTo("503 unavailable");
             assertThat(down.call("POST", "limits/exports/check", "{\"subject\":\"a\"}")
                             .get("degraded"))
                     .isEqualTo("true");

@@ -3,6 +3,7 @@ package io.redtier.sidecar.api;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
+import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;
 import io.vertx.core.Future;
@@ -10,8 +11,10 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Stores and invalidates cached values. For one event loop. */
 final class CacheWrites {
@@ -74,9 +77,9 @@ final class CacheWrites {
                         // Redis.
                         .compose(done -> done
                                 ? Future.succeededFuture(isCacheable(write, policy))
-                                : invalidated(call, cache).map(false)))
+                                : deletePrevious(call).map(false)))
                 .recover(failure -> ApiException.isTooLarge(failure)
-                        ? invalidated(call, cache).compose(removed -> Future.failedFuture(failure))
+                        ? deletePrevious(call).compose(removed -> Future.failedFuture(failure))
                         : Future.failedFuture(failure));
         call.then(stored, done -> answer(call, done));
     }
@@ -130,11 +133,13 @@ final class CacheWrites {
 
     private void invalidate(Call call) {
         handles.valuesOf(call);
-        call.then(invalidated(call, handles.cache(call.name())), done -> call.noContent());
+        answerInvalidation(
+                call, List.of(call.name()), () -> handles.cache(call.name()).invalidate(call.key()));
     }
 
     private void purge(Call call) {
-        call.then(confirmed(call, handles.cache(call.name()).invalidateAll()), done -> call.noContent());
+        AsyncCache<RawJson> cache = handles.cache(call.name());
+        answerInvalidation(call, List.of(call.name()), cache::invalidateAll);
     }
 
     private void invalidateTags(Call call) {
@@ -148,21 +153,44 @@ final class CacheWrites {
                 throw ApiException.unknownName("the workload's policies have no cache; add one with tags");
             }
             List<String> names = tags.stream().map(String.class::cast).toList();
-            call.then(confirmed(call, handles.invalidateTags(names)), done -> call.noContent());
+            answerInvalidation(call, handles.document().caches().keySet(), () -> handles.invalidateTags(names));
         });
     }
 
-    private static Future<Void> invalidated(Call call, AsyncCache<RawJson> cache) {
-        return confirmed(call, cache.invalidate(call.key()));
+    /** Answers 204 if Redis has confirmed the invalidation, 202 if it is pending, and 503 if it may have been dropped. */
+    private void answerInvalidation(
+            Call call, Collection<String> caches, Supplier<CompletionStage<Boolean>> invalidation) {
+        long droppedBefore = dropped(caches);
+        call.then(call.async(invalidation.get()), done -> {
+            if (done) {
+                call.noContent();
+            } else if (dropped(caches) == droppedBefore) {
+                call.json(202, new JsonObject().put("pending", true));
+            } else {
+                call.fail(unavailable());
+            }
+        });
     }
 
-    private static Future<Void> confirmed(Call call, CompletionStage<Boolean> change) {
-        return call.async(change)
-                .compose(
-                        done -> done
-                                ? Future.succeededFuture()
-                                : Future.failedFuture(
-                                        ApiException.redisUnavailable(
-                                                "Redis is unavailable, so old values may be served until their TTL expires; try again")));
+    private long dropped(Collection<String> caches) {
+        return caches.stream()
+                .mapToLong(cache -> steps(cache).pending().dropped())
+                .sum();
+    }
+
+    private PolicySteps<RawJson> steps(String cache) {
+        return (PolicySteps<RawJson>) handles.steps(cache);
+    }
+
+    private Future<Void> deletePrevious(Call call) {
+        PolicySteps<RawJson> steps = steps(call.name());
+        String key = call.key();
+        return call.blocking(() -> steps.deleteOnce(key))
+                .compose(done -> done ? Future.succeededFuture() : Future.failedFuture(unavailable()));
+    }
+
+    private static ApiException unavailable() {
+        return ApiException.redisUnavailable(
+                "Redis is unavailable, so old values may be served until their TTL expires; try again");
     }
 }
