@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 /** A request whose response never arrives may still have changed what is cached. */
 @Timeout(180)
@@ -50,18 +56,65 @@ class UnansweredWritesIT {
         assertThat(isHit("/list")).isFalse();
     }
 
-    @Test
-    void invalidatesOnlyThePathIfTheClientDisconnects() throws Exception {
-        int asked = world.origin.asked("/item");
-        world.origin.answer("/item", request -> {});
-        try (RawClient client = new RawClient(world.sidecar.port())) {
-            client.send("DELETE /item HTTP/1.1\r\nHost: x\r\n\r\n");
-            await().atMost(Duration.ofSeconds(60)).until(() -> world.origin.asked("/item") > asked);
-        }
-        world.origin.answer("/item", "Cache-Control", "max-age=3600");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void invalidatesWhenTheAppEndsAWriteWhoseClientHasDisconnected(boolean answers) throws Exception {
+        HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nnew");
+        await().during(Duration.ofMillis(500)).until(() -> !write.response().closed());
+        world.hit("/item");
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> !isHit("/item"));
+        if (answers) {
+            write.response().putHeader("Cache-Tag-Invalidate", "item").end("done");
+        } else {
+            write.connection().close();
+        }
+
+        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
+        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/list"));
+    }
+
+    @Test
+    void anIncompleteWriteIsCanceledAndPurgesNoTags() throws Exception {
+        HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nnew");
+
+        await().atMost(Duration.ofSeconds(20)).until(() -> write.response().closed());
+        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
         assertThat(isHit("/list")).isTrue();
+    }
+
+    private HttpServerRequest disconnectAfter(String request) throws Exception {
+        CompletableFuture<HttpServerRequest> received = new CompletableFuture<>();
+        world.origin.answer("/item", received::complete);
+        try (RawClient client = new RawClient(world.sidecar.port())) {
+            client.send(request);
+            return received.get(30, TimeUnit.SECONDS);
+        } finally {
+            world.origin.answer("/item", "Cache-Control", "max-age=3600");
+        }
+    }
+
+    @Test
+    void completesTheInvalidationOfAPathThatRedisHasRejected() throws Exception {
+        String old = world.hit("/item?page=2").body();
+        try (Jedis redis = new Jedis(world.redis.host(), 6379)) {
+            redis.configSet("min-replicas-to-write", "1");
+            assertThat(world.send("PUT", "/item").statusCode()).isEqualTo(200);
+            assertNotServed(old);
+            redis.configSet("min-replicas-to-write", "0");
+        }
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> world.management("/metrics")
+                .matches("(?s).*invalidations_pending\\{cache=\"items\"[^ ]* 0.*"));
+        assertNotServed(old);
+        world.hit("/item?page=2");
+    }
+
+    /** Checks for longer than the sidecar remembers the version of a path. */
+    private void assertNotServed(String old) {
+        await().during(Duration.ofMillis(1300)).atMost(Duration.ofSeconds(30)).until(() -> {
+            assertThat(world.get("/item?page=2").body()).isNotEqualTo(old);
+            return true;
+        });
     }
 
     @Test

@@ -18,6 +18,16 @@ import java.util.Set;
 record CacheInvalidation(
         HttpServerRequest request, CacheRequest cacheRequest, CacheRules cacheRules, CacheContext cacheContext)
         implements CacheInterceptor {
+    @Override
+    public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+        // A gRPC response names no other path, and its server relies on the cancellation.
+        if (cacheRequest != null
+                || !String.valueOf(request.getHeader("Content-Type")).startsWith("application/grpc")) {
+            Unanswered.keepWrite(context);
+        }
+        return CacheInterceptor.super.handleProxyRequest(context);
+    }
+
     /** An unreadable response may have named any path. Without a response, the request may still have changed its own path. */
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {

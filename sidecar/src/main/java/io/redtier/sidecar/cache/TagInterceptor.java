@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.CacheAction;
 import io.redtier.sidecar.http.Unanswered;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
@@ -19,6 +20,9 @@ record TagInterceptor(ProxyInterceptor cache, TagInvalidation invalidation, bool
         implements ProxyInterceptor {
     @Override
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+        if (CacheAction.isUnsafe(context.request().getMethod())) {
+            Unanswered.keepWrite(context);
+        }
         return cache.handleProxyRequest(context).recover(failure -> invalidation
                 .afterFailure(context.request().getMethod(), failure, Unanswered.of(context, failure))
                 .transform(done -> Future.failedFuture(failure)));

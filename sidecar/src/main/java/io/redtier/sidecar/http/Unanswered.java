@@ -1,5 +1,6 @@
 package io.redtier.sidecar.http;
 
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.StreamResetException;
 import io.vertx.httpproxy.ProxyContext;
@@ -9,13 +10,15 @@ import java.time.Duration;
 public enum Unanswered {
     /** The app has not processed the request. */
     NOT_PROCESSED,
-    /** The client has disconnected, or the app has not received the whole request. */
+    /** The client of a read has disconnected, or the app has not received the whole request. */
     ABANDONED,
-    /** The app has received the whole request, and then closed the connection or reset the stream. */
+    /** The app has received the whole request, and then closed the connection, reset the stream or taken too long. */
     APP_FAILED;
 
     private static final String SENT = "redtier.sent";
     private static final String KEPT = "redtier.kept";
+    private static final String RECEIVED = "redtier.received";
+    private static final Duration WRITE_WAIT = Duration.ofSeconds(30);
 
     /** The HTTP/2 error code for a stream that the server has not processed. */
     private static final long REFUSED_STREAM = 7;
@@ -30,6 +33,17 @@ public enum Unanswered {
         context.set(KEPT, time);
     }
 
+    /**
+     * Keeps a write after its client has left, because the app may still commit it. The proxy resets a request whose body
+     * is incomplete regardless.
+     */
+    public static void keepWrite(ProxyContext context) {
+        keepAfterDisconnect(context, WRITE_WAIT);
+        HttpServerRequest request = context.request().proxiedRequest();
+        // After a reset, an incomplete HTTP/2 request also counts as ended.
+        context.set(RECEIVED, request.isEnded() ? Future.succeededFuture() : request.end());
+    }
+
     /** Returns the time of {@link #keepAfterDisconnect}, or null. */
     public static Duration keptAfterDisconnect(ProxyContext context) {
         return context.get(KEPT, Duration.class);
@@ -39,6 +53,10 @@ public enum Unanswered {
         if (context.get(SENT, Boolean.class) == null
                 || failure instanceof StreamResetException reset && reset.getCode() == REFUSED_STREAM) {
             return NOT_PROCESSED;
+        }
+        Future<?> received = context.get(RECEIVED, Future.class);
+        if (received != null) {
+            return received.succeeded() ? APP_FAILED : ABANDONED;
         }
         HttpServerRequest request = context.request().proxiedRequest();
         return request.response().closed() || !request.isEnded() ? ABANDONED : APP_FAILED;
