@@ -56,8 +56,10 @@ public final class InMemoryRedtier implements AutoCloseable {
                         tls ? new MemoryRedis(time.clock(), certificate.sockets()) : new MemoryRedis(time.clock())));
         servers.forEach((name, redis) -> binding.add(name, redis.address(), tls ? certificate.authority() : null));
         // Otherwise a rate limit would notice forgetEverything() and stopRedis() only when the test advances the time.
-        Redtier.Builder builder = settings.apply(
-                        Redtier.builder().instanceName("test").limitsInMemory(false))
+        Redtier.Builder builder = settings.apply(Redtier.builder()
+                        .instanceName("test")
+                        .limitsInMemory(false)
+                        .retryFor(Duration.ZERO))
                 .time(time)
                 .document(onMemory(document, 1));
         this.redtier = (tls ? builder.bindingDirectory(binding.mount()) : builder).build();

@@ -5,7 +5,6 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
-import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
@@ -218,7 +217,7 @@ final class Lease implements LockHandle, ManualLease {
         long sentAt = time.nanoTime();
         ScriptCall call =
                 before.lock().renewCall(before.owner(), before.policy().lease());
-        if (!isOne(before.lock().redis().eval(call, RedisConnection.Repeat.SAFE))) {
+        if (!isOne(before.lock().redis().evalWithin(call, remaining()))) {
             lose("another owner holds it in Redis");
         } else if (state == State.LOST) {
             orphans.add(before.lock(), before.owner());

@@ -6,6 +6,7 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import io.redtier.runtime.LockExplanation;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LockEntry;
+import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ReplicatedReply;
@@ -107,8 +108,8 @@ record LockKey(RedisConnection redis, String prefix, String key, String floor, S
     }
 
     LockExplanation explain(String lock, String ofKey, LockEntry policy) {
-        List<?> reply =
-                (List<?>) redis.eval(EXPLAIN, List.of(key, floor, KeySchema.fenceKey(key)), List.of(), Repeat.SAFE);
+        List<?> reply = (List<?>)
+                redis.eval(EXPLAIN, List.of(key, floor, KeySchema.fenceKey(key)), List.of(), Repeat.PATIENT_READ);
         long left = (Long) reply.get(0);
         return new LockExplanation(
                 lock,
@@ -121,7 +122,7 @@ record LockKey(RedisConnection redis, String prefix, String key, String floor, S
     }
 
     boolean renew(String owner, Duration lease) {
-        return isOne(redis.eval(renewCall(owner, lease), Repeat.SAFE));
+        return isOne(redis.evalWithin(renewCall(owner, lease), lease.dividedBy(2)));
     }
 
     /** Replies 1 if the owner holds the lock. */
@@ -131,7 +132,7 @@ record LockKey(RedisConnection redis, String prefix, String key, String floor, S
 
     /** Releases the lock; returns whether the owner held it. */
     boolean release(String owner) {
-        return isOne(redis.eval(releaseCall(owner), Repeat.SAFE));
+        return isOne(redis.evalWithin(releaseCall(owner), ConnectionSettings.SWITCHOVER));
     }
 
     /** Replies 1 if the owner held the lock. */

@@ -56,7 +56,7 @@ final class OrphanedLockOwners {
     /** Releases a lock without waiting. Until Redis has done it, a caller of this process may take it over. */
     void releaseSoon(LockKey lock, String owner, AsyncCalls calls) {
         boolean noted = note(lock, owner);
-        Future<?> unused = calls.eval(lock.redis(), lock.releaseCall(owner), Repeat.SAFE)
+        Future<?> unused = calls.eval(lock.redis(), lock.releaseCall(owner), Repeat.PATIENT)
                 .whenComplete((reply, failure) -> {
                     if (noted) {
                         remove(lock, owner);

@@ -19,7 +19,7 @@ record JobRemoval(RedisConnection redis, QueueKeys keys) {
                 DEAD,
                 List.of(keys.ready(), keys.dead(), keys.job(id)),
                 List.of(bytes(id), bytes(again ? 1 : 0), bytes(keys.base())),
-                Repeat.UNSAFE));
+                Repeat.PATIENT_ONCE));
     }
 
     /** Deletes a dead letter, and counts that in Redis; false if it is none. */
@@ -36,7 +36,7 @@ record JobRemoval(RedisConnection redis, QueueKeys keys) {
         List<String> named = List.of(keys.ready(), keys.delayed(), keys.meta(), keys.job(id), keys.leases());
         Object reply = bytes("");
         while (reply instanceof byte[] cursor) {
-            reply = redis.eval(CANCEL, named, List.of(bytes(id), cursor), Repeat.UNSAFE);
+            reply = redis.eval(CANCEL, named, List.of(bytes(id), cursor), Repeat.PATIENT_ONCE);
         }
         return isOne(reply);
     }

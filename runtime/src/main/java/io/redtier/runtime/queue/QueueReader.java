@@ -22,7 +22,7 @@ record QueueReader(RedisConnection redis, QueueKeys keys) {
     /** Dead letters, the newest first. */
     List<StoredJob> dead(int skip, int count) {
         List<?> ids = (List<?>)
-                redis.eval(DEAD_IDS, List.of(keys.dead()), List.of(bytes(skip), bytes(count)), Repeat.PATIENT);
+                redis.eval(DEAD_IDS, List.of(keys.dead()), List.of(bytes(skip), bytes(count)), Repeat.PATIENT_READ);
         return jobs(ids.stream().map(ScriptValues::text).toList());
     }
 
@@ -34,7 +34,7 @@ record QueueReader(RedisConnection redis, QueueKeys keys) {
             List<String> jobKeys =
                     ids.subList(asked, ids.size()).stream().map(keys::job).toList();
             for (Object item :
-                    (List<?>) redis.eval(JOBS, jobKeys, List.of(bytes(QueueStore.MAX_BYTES)), Repeat.PATIENT)) {
+                    (List<?>) redis.eval(JOBS, jobKeys, List.of(bytes(QueueStore.MAX_BYTES)), Repeat.PATIENT_READ)) {
                 if (item instanceof List<?> job) {
                     jobs.add(stored(ids.get(asked), job));
                 }

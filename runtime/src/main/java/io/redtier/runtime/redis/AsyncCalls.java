@@ -15,12 +15,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.CommandObject;
 
 /**
  * Calls Redis for callers that hold no thread meanwhile. A few threads send what has gathered, in one round trip; there
- * are at most six for each Redis cluster, so that one that hangs delays no other. Thread-safe; to be closed.
+ * are at most eight for each Redis cluster, so that one that hangs delays no other. Thread-safe; to be closed.
  */
 public final class AsyncCalls implements AutoCloseable {
     private static final long IDLE_SECONDS = 10;
@@ -47,28 +48,36 @@ public final class AsyncCalls implements AutoCloseable {
         this.timer = timer;
     }
 
-    /** As {@link RedisConnection#eval(ScriptCall, Repeat)}. */
+    /** As {@link RedisConnection#eval(ScriptCall, Repeat)}, except that every reply has the command timeout. */
     public CompletableFuture<Object> eval(RedisConnection redis, ScriptCall call, Repeat repeat) {
-        if (repeat != Repeat.PATIENT) {
-            return send(redis, repeat == Repeat.SAFE ? Kind.SAFE : Kind.UNSAFE, call, reply -> reply);
+        if (!repeat.waits()) {
+            return attempt(redis, call, repeat);
         }
         CompletableFuture<Object> result = new CompletableFuture<>();
-        evalPatiently(redis, call, new Retries.Pauses(redis.retryFor()), result);
+        evalPatiently(
+                () -> attempt(redis, call, repeat), redis.attempts(call.keys().get(0), repeat), result);
         return result;
     }
 
+    private CompletableFuture<Object> attempt(RedisConnection redis, ScriptCall call, Repeat repeat) {
+        return repeat.reads()
+                ? send(redis, Kind.READ, call.readOnly(), reply -> reply)
+                : send(redis, repeat.isIdempotent() ? Kind.SAFE : Kind.UNSAFE, call, reply -> reply);
+    }
+
     private void evalPatiently(
-            RedisConnection redis, ScriptCall call, Retries.Pauses pauses, CompletableFuture<Object> result) {
-        Future<?> unused = eval(redis, call, Repeat.SAFE).whenComplete((reply, failure) -> {
-            long pause = failure instanceof RedisUnavailableException e ? pauses.next(e) : -1;
+            Supplier<CompletableFuture<Object>> attempt, Retries.Attempts attempts, CompletableFuture<Object> result) {
+        Future<?> unused = attempt.get().whenComplete((reply, failure) -> {
+            long pause = failure instanceof RedisUnavailableException e ? attempts.failed(e) : -1;
             if (failure == null) {
+                attempts.succeeded();
                 result.complete(reply);
             } else if (pause < 0) {
                 result.completeExceptionally(failure);
             } else {
                 try {
                     Future<?> unusedRetry = timer.schedule(
-                            () -> evalPatiently(redis, call, pauses, result), pause, TimeUnit.MILLISECONDS);
+                            () -> evalPatiently(attempt, attempts, result), pause, TimeUnit.MILLISECONDS);
                 } catch (RejectedExecutionException closed) {
                     result.completeExceptionally(failure);
                 }
@@ -81,7 +90,7 @@ public final class AsyncCalls implements AutoCloseable {
     public CompletableFuture<List<byte[]>> read(RedisConnection redis, ReadFrom from, String key, boolean hash) {
         return (CompletableFuture<List<byte[]>>) (CompletableFuture<?>) send(
                 redis,
-                from == ReadFrom.PreferReplica ? Kind.REPLICA : Kind.SAFE,
+                from == ReadFrom.PreferReplica ? Kind.REPLICA : Kind.READ,
                 EntryReads.command(key, hash),
                 reply -> EntryReads.entryOrFailure(reply, hash));
     }

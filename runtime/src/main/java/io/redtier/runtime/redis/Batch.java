@@ -74,6 +74,15 @@ final class Batch {
         }
     }
 
+    /** Returns the longest timeout of the calls, and at least {@code least}. */
+    Duration timeout(Duration least) {
+        Duration longest = least;
+        for (QueuedCall call : calls) {
+            longest = call.timeout(longest);
+        }
+        return longest;
+    }
+
     /** Fails all calls without a reply. */
     void fail(RuntimeException cause) {
         calls.stream().filter(call -> !call.isAnswered()).forEach(call -> call.failed(cause));

@@ -1,21 +1,56 @@
 package io.redtier.runtime.redis;
 
+import java.time.Duration;
 import java.util.function.Supplier;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * A connection of a pool, to be closed by who has it. The pool takes it back in a monitor and waits for a lock there.
  * In Java 21 to 23 a virtual thread keeps its carrier meanwhile; if all of them did, who is next to have the lock would
  * get none. So virtual threads leave it to another one.
  */
-record BorrowedConnection(Connection connection) implements AutoCloseable {
+record BorrowedConnection(Connection connection, Runnable returned) implements AutoCloseable {
     /** @param connections gives one that goes back by being closed */
     static BorrowedConnection of(Supplier<Connection> connections) {
-        return new BorrowedConnection(CallerFailures.borrow(connections));
+        return of(connections, () -> {});
+    }
+
+    /** @param returned runs after the connection is back in its pool */
+    static BorrowedConnection of(Supplier<Connection> connections, Runnable returned) {
+        try {
+            return new BorrowedConnection(CallerFailures.borrow(connections), returned);
+        } catch (JedisConnectionException e) {
+            throw new NotSentException(e.getMessage(), e);
+        }
+    }
+
+    /** Runs the commands of one call with that call's timeout. */
+    <T> T withTimeoutOf(CommandObject<?> call, Supplier<T> commands) {
+        if (!(call instanceof AwaitedCall)) {
+            return commands.get();
+        }
+        int usual = connection.getSoTimeout();
+        connection.setSoTimeout(Math.toIntExact(
+                AwaitedCall.timeout(call, Duration.ofMillis(usual)).toMillis()));
+        try {
+            return commands.get();
+        } finally {
+            if (!connection.isBroken()) {
+                connection.setSoTimeout(usual);
+            }
+        }
     }
 
     @Override
     public void close() {
-        PlatformThreads.runSoon(connection::close);
+        PlatformThreads.runSoon(() -> {
+            try {
+                connection.close();
+            } finally {
+                returned.run();
+            }
+        });
     }
 }

@@ -22,9 +22,16 @@ final class Breaker {
     private final CircuitBreaker breaker;
     /** Whether there were failures lately. Without any, recording each success would only cost a lock. */
     private volatile boolean troubled;
+    /** Whether a read has failed since the last success. */
+    private volatile boolean readsFail;
 
     Breaker(String name) {
         this.breaker = CircuitBreaker.of(name, CONFIG);
+    }
+
+    /** As {@link #permits()}, but failed writes alone do not suspend reads, because the server may only have paused writes. */
+    boolean permits(boolean read) {
+        return permits() || (read && !readsFail);
     }
 
     /** Whether a call may be made; after it, one of the following three must be called. */
@@ -41,13 +48,20 @@ final class Breaker {
     void succeeded(long started) {
         // A half-open breaker starts with empty metrics, and closes only after it has the result of every probe.
         if (troubled || !isClosed()) {
+            readsFail = false;
             breaker.onSuccess(System.nanoTime() - started, TimeUnit.NANOSECONDS);
             troubled = breaker.getMetrics().getNumberOfFailedCalls() > 0;
         }
     }
 
-    /** @param started {@link System#nanoTime} before the call */
-    void failed(long started, Throwable cause) {
+    /**
+     * @param started {@link System#nanoTime} before the call
+     * @param read    whether the call is known to be a read
+     */
+    void failed(long started, Throwable cause, boolean read) {
+        if (read) {
+            readsFail = true;
+        }
         breaker.onError(System.nanoTime() - started, TimeUnit.NANOSECONDS, cause);
         troubled = true;
     }
@@ -62,6 +76,7 @@ final class Breaker {
     }
 
     void reset() {
+        readsFail = false;
         breaker.reset();
     }
 }

@@ -33,6 +33,12 @@ final class BulkCall extends CommandObject<List<Object>> {
         return commands;
     }
 
+    /** Returns the same commands, with ordinary scripts in place of read-only scripts. */
+    BulkCall writable() {
+        return new BulkCall(
+                commands.stream().<CommandObject<?>>map(ScriptCall::writable).toList(), meanwhile);
+    }
+
     /**
      * Sends all over one connection.
      *
@@ -40,14 +46,14 @@ final class BulkCall extends CommandObject<List<Object>> {
      * @param bySlot whether only calls of one slot may be merged
      * @throws JedisException if the connection failed, or the server is not the one to ask
      */
-    List<Object> send(Supplier<Connection> connections, Duration time, boolean bySlot) {
+    List<Object> send(Supplier<BorrowedConnection> connections, Duration time, boolean bySlot) {
         List<QueuedCall> calls = new ArrayList<>(commands.size());
         for (CommandObject<?> command : commands) {
             QueuedCall call = new QueuedCall(command);
             call.take();
             calls.add(call);
         }
-        try (BorrowedConnection borrowed = BorrowedConnection.of(connections)) {
+        try (BorrowedConnection borrowed = connections.get()) {
             new Batch(calls, bySlot).exchange(borrowed.connection(), time, meanwhile);
         }
         List<Object> replies = new ArrayList<>(calls.size());

@@ -34,8 +34,18 @@ final class CallQueue {
         /** May be sent twice. */
         SAFE,
         UNSAFE,
+        /** Reads of the primary. */
+        READ,
         /** Reads that a replica may answer. */
-        REPLICA
+        REPLICA;
+
+        Repeat repeat() {
+            return switch (this) {
+                case SAFE -> Repeat.SAFE;
+                case UNSAFE -> Repeat.UNSAFE;
+                case READ, REPLICA -> Repeat.READ;
+            };
+        }
     }
 
     /**
@@ -163,7 +173,7 @@ final class CallQueue {
         BulkCall bulk = new BulkCall(batch.stream().map(Waiting::command).toList());
         List<Object> replies = kind == Kind.REPLICA && !redis.isClustered()
                 ? redis.read(ReadFrom.PreferReplica, "", client -> client.executeCommand(bulk))
-                : redis.call(client -> client.executeCommand(bulk), kind == Kind.UNSAFE ? Repeat.UNSAFE : Repeat.SAFE);
+                : redis.call(client -> client.executeCommand(bulk), kind.repeat());
         for (int i = 0; i < replies.size(); i++) {
             replies.set(i, batch.get(i).convert.apply(replies.get(i)));
         }

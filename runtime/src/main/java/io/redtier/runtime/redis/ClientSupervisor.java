@@ -71,8 +71,9 @@ final class ClientSupervisor implements AutoCloseable {
      *
      * @param located whether the endpoints have named the primaries
      * @param reason  see {@link Failure#reason}
+     * @param since   {@link System#nanoTime} of the first of the consecutive failures
      */
-    record Outage(boolean located, String reason) {}
+    record Outage(boolean located, String reason, long since) {}
 
     /** Returns how the last attempt to connect has failed, or null if it has not. */
     Outage outage() {
@@ -85,6 +86,10 @@ final class ClientSupervisor implements AutoCloseable {
             awaitRepair(patience);
         }
         return client;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     boolean isConnected() {
@@ -192,7 +197,7 @@ final class ClientSupervisor implements AutoCloseable {
             // The next attempt may succeed: no exception may end this task.
             suspected = true;
             lastError = String.valueOf(e.getMessage());
-            outage = new Outage(fresh != null, Failure.reason(e));
+            outage = new Outage(fresh != null, Failure.reason(e), outage == null ? System.nanoTime() : outage.since());
             LOG.debug("cannot connect to Redis cluster {}", cluster, e);
             closeQuietly(fresh);
         } finally {

@@ -59,7 +59,7 @@ final class ClusterExecutor implements CommandExecutor {
         monitor.start();
     }
 
-    private record Node(HostAndPort address, Breaker breaker, Dispatcher dispatcher) {}
+    private record Node(HostAndPort address, Breaker breaker, NodeCalls calls) {}
 
     @Override
     @SuppressWarnings("unchecked")
@@ -67,9 +67,9 @@ final class ClusterExecutor implements CommandExecutor {
         if (command instanceof BulkCall bulk) {
             return (T) executeBulk(bulk.commands());
         }
-        int slot = HashSlots.of(command);
+        int slot = HashSlots.of(AwaitedCall.unwrap(command));
         if (slot < 0) {
-            return Dispatcher.executeAlone(cluster::getConnection, command);
+            return Dispatcher.executeAlone(() -> BorrowedConnection.of(cluster::getConnection), command);
         }
         HostAndPort address = cluster.getNode(slot);
         if (address == null) {
@@ -129,9 +129,7 @@ final class ClusterExecutor implements CommandExecutor {
             Node node = node(address);
             BulkCall bulk = new BulkCall(indexes.stream().map(commands::get).toList());
             try {
-                List<Object> some = guarded(
-                        node,
-                        () -> bulk.send(() -> cluster.getConnection(node.address), settings.commandTimeout(), true));
+                List<Object> some = execute(node, bulk);
                 for (int i = 0; i < indexes.size(); i++) {
                     replies[indexes.get(i)] =
                             needsOwnCall(some.get(i)) ? executeOrFail(commands.get(indexes.get(i))) : some.get(i);
@@ -172,34 +170,36 @@ final class ClusterExecutor implements CommandExecutor {
                         created -> new Node(
                                 address,
                                 nodes.breaker(created),
-                                new Dispatcher(() -> cluster.getConnection(address), settings, true)));
+                                new NodeCalls(() -> cluster.getConnection(address), settings, true)));
     }
 
     private <T> T execute(Node node, CommandObject<T> command) {
-        return settings.sharing() && !PooledExecutor.isBlocking(command)
-                ? guarded(node, () -> node.dispatcher.execute(command))
-                : executeAlone(node, command);
+        return guarded(node, command, () -> node.calls.execute(command));
     }
 
     private <T> T executeAlone(Node node, CommandObject<T> command) {
-        return guarded(node, () -> Dispatcher.executeAlone(() -> cluster.getConnection(node.address), command));
+        return guarded(node, command, () -> node.calls.execute(command, false));
     }
 
     /** While a slot migrates, its new node accepts only commands after ASKING. */
     private <T> T asking(Node node, CommandObject<T> command) {
-        return guarded(node, () -> {
-            try (BorrowedConnection borrowed = BorrowedConnection.of(() -> cluster.getConnection(node.address))) {
+        CommandObject<T> sent = ScriptCall.writable(AwaitedCall.unwrap(command));
+        return guarded(node, command, () -> {
+            try (BorrowedConnection borrowed = node.calls.borrow(Traffic.of(command))) {
                 Connection connection = borrowed.connection();
                 connection.executeCommand(Protocol.Command.ASKING);
-                return command instanceof ScriptCall script
-                        ? command.getBuilder().build(connection.executeCommand(script.bySource()))
-                        : connection.executeCommand(command);
+                return borrowed.withTimeoutOf(
+                        command,
+                        () -> sent instanceof ScriptCall script
+                                ? sent.getBuilder().build(connection.executeCommand(script.bySource()))
+                                : connection.executeCommand(sent));
             }
         });
     }
 
-    private <T> T guarded(Node node, Supplier<T> call) {
-        if (!node.breaker.permits()) {
+    private <T> T guarded(Node node, CommandObject<?> command, Supplier<T> call) {
+        boolean read = Traffic.of(command) == Traffic.READ;
+        if (!node.breaker.permits(read)) {
             monitor.refreshSoon();
             throw new NodeFailedException("calls to node " + node.address + " are suspended after failures");
         }
@@ -216,7 +216,7 @@ final class ClusterExecutor implements CommandExecutor {
         } catch (JedisDataException e) {
             if (Failure.isNodeUnusable(e)) {
                 // Such as LOADING or WRONGPASS. A new client would only interrupt the calls to the other nodes.
-                failed(node, started, e);
+                failed(node, started, e, read);
                 throw new NodeFailedException(node.address.toString(), e);
             }
             node.breaker.succeeded(started);
@@ -226,7 +226,7 @@ final class ClusterExecutor implements CommandExecutor {
                 node.breaker.abstained();
                 throw e;
             }
-            failed(node, started, e);
+            failed(node, started, e, read);
             throw e instanceof JedisConnectionException ? new NodeFailedException(node.address.toString(), e) : e;
         } catch (RuntimeException | Error e) {
             // Otherwise it would keep the permission of a probe.
@@ -235,8 +235,8 @@ final class ClusterExecutor implements CommandExecutor {
         }
     }
 
-    private void failed(Node node, long started, JedisException cause) {
-        node.breaker.failed(started, cause);
+    private void failed(Node node, long started, JedisException cause, boolean read) {
+        node.breaker.failed(started, cause, read);
         nodes.callFailed(node.address.toString(), cause);
         discardIdleConnections(node, started);
         monitor.refreshSoon();

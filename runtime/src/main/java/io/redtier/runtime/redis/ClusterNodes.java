@@ -58,10 +58,15 @@ final class ClusterNodes {
         return primaries;
     }
 
+    /** Returns the owner of a slot, or null. */
+    HostAndPort owner(int slot) {
+        HostAndPort[] bySlot = owners;
+        return slot < bySlot.length ? bySlot[slot] : null;
+    }
+
     /** Returns the owner of a slot, or null if there is none, or if it has failed a call and not recovered yet. */
     HostAndPort healthyOwner(int slot) {
-        HostAndPort[] bySlot = owners;
-        HostAndPort owner = slot < bySlot.length ? bySlot[slot] : null;
+        HostAndPort owner = owner(slot);
         if (owner == null) {
             return null;
         }
@@ -85,7 +90,7 @@ final class ClusterNodes {
 
     /** Records the failure of a call that has not used the {@link ClusterExecutor}, and has the node probed. */
     void externalCallFailed(String node, long started, Throwable cause) {
-        breaker(node).failed(started, cause);
+        breaker(node).failed(started, cause, false);
         callFailed(node, cause);
         refreshSoon.run();
     }

@@ -21,6 +21,9 @@ public record ConnectionSettings(
         boolean sharing,
         Duration retryFor,
         Function<String, String> bindingEntries) {
+    /** The start of an outage that calls wait through by default. A switchover is shorter. */
+    public static final Duration SWITCHOVER = Duration.ofSeconds(5);
+
     /** Creates settings whose credentials are all in files. */
     public ConnectionSettings(
             Path bindingDirectory, Duration commandTimeout, int maxConnections, boolean sharing, Duration retryFor) {

@@ -42,7 +42,7 @@ final class Dispatcher {
     /** Together they cost about as much as one park and wake-up. */
     private static final int MAX_YIELDS = 5;
 
-    private final Supplier<Connection> connections;
+    private final Supplier<BorrowedConnection> connections;
     private final Duration timeout;
     private final boolean bySlot;
     private final AtomicInteger mainLane = new AtomicInteger(1);
@@ -60,7 +60,7 @@ final class Dispatcher {
      *                    turn
      * @param bySlot      whether only calls of one slot may be merged
      */
-    Dispatcher(Supplier<Connection> connections, ConnectionSettings settings, boolean bySlot) {
+    Dispatcher(Supplier<BorrowedConnection> connections, ConnectionSettings settings, boolean bySlot) {
         this.connections = connections;
         this.bySlot = bySlot;
         this.timeout = settings.commandTimeout();
@@ -121,7 +121,7 @@ final class Dispatcher {
             passMainLaneOn();
         }
         long turn = System.nanoTime() + timeout.dividedBy(2).toNanos();
-        long end = turn + timeout.multipliedBy(2).toNanos();
+        long end = turn + timeout.plus(own.timeout(timeout)).toNanos();
         while (!own.await(System.nanoTime() + patience(own))) {
             if (own.isQueued() && take(sideLanes)) {
                 if (own.take()) {
@@ -154,16 +154,20 @@ final class Dispatcher {
     }
 
     /** Sends a command over a connection of its own. */
-    static <T> T executeAlone(Supplier<Connection> connections, CommandObject<T> command) {
-        try (BorrowedConnection borrowed = BorrowedConnection.of(connections)) {
-            try {
-                return borrowed.connection().executeCommand(command);
-            } catch (JedisNoScriptException e) {
-                if (command instanceof ScriptCall script) {
-                    return command.getBuilder().build(borrowed.connection().executeCommand(script.bySource()));
-                }
-                throw e;
+    static <T> T executeAlone(Supplier<BorrowedConnection> connections, CommandObject<T> command) {
+        try (BorrowedConnection borrowed = connections.get()) {
+            return borrowed.withTimeoutOf(command, () -> executeOn(borrowed.connection(), AwaitedCall.unwrap(command)));
+        }
+    }
+
+    private static <T> T executeOn(Connection connection, CommandObject<T> command) {
+        try {
+            return connection.executeCommand(command);
+        } catch (JedisNoScriptException e) {
+            if (command instanceof ScriptCall script) {
+                return command.getBuilder().build(connection.executeCommand(script.bySource()));
             }
+            throw e;
         }
     }
 
@@ -199,8 +203,8 @@ final class Dispatcher {
     }
 
     private void exchange(Batch batch) {
-        try (BorrowedConnection borrowed = BorrowedConnection.of(connections)) {
-            batch.exchange(borrowed.connection(), timeout, () -> {});
+        try (BorrowedConnection borrowed = connections.get()) {
+            batch.exchange(borrowed.connection(), batch.timeout(timeout), () -> {});
         }
     }
 

@@ -76,7 +76,7 @@ public final class EntryReads {
         BulkCall reads =
                 new BulkCall(keys.stream().map(key -> command(key, hash)).toList());
         List<Object> replies = redis.isClustered()
-                ? redis.call(client -> client.executeCommand(reads), Repeat.SAFE)
+                ? redis.call(client -> client.executeCommand(reads), Repeat.READ)
                 : redis.read(from, keys.get(0), client -> client.executeCommand(reads));
         return replies.stream().map(reply -> entry(reply, hash)).toList();
     }

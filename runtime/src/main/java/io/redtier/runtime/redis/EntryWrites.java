@@ -32,7 +32,7 @@ public final class EntryWrites {
      */
     public static void putAll(RedisConnection redis, List<Entry> entries) {
         redis.call(
-                client -> {
+                PipelineWrite.of(client -> {
                     try (AbstractPipeline pipeline = client.pipelined()) {
                         List<Response<?>> replies = new ArrayList<>(2 * entries.size() + 1);
                         List<byte[]> leases = entries.stream()
@@ -53,7 +53,7 @@ public final class EntryWrites {
                         replies.forEach(Response::get);
                     }
                     return null;
-                },
+                }),
                 Repeat.SAFE);
     }
 }

@@ -59,6 +59,24 @@ enum Failure {
         return cause == null ? UnusableNode.UNREACHABLE : reason(cause);
     }
 
+    /**
+     * Returns whether a later attempt of a call may succeed, and is safe.
+     *
+     * @param cause the client's exception; null if calls were suspended
+     */
+    static boolean permitsRetry(Throwable cause, boolean idempotent) {
+        if (cause instanceof NodeFailedException) {
+            return permitsRetry(cause.getCause(), idempotent);
+        }
+        if (cause instanceof JedisDataException reply) {
+            return of(reply) != ANSWERED || isRejectedBeforeExecution(reply);
+        }
+        return idempotent
+                || cause == null
+                || cause instanceof NotSentException
+                || (cause instanceof JedisException e && of(e) == NOT_EXECUTED);
+    }
+
     static Failure of(JedisException e) {
         if (e instanceof NodeFailedException
                 && e.getCause() instanceof JedisDataException reply

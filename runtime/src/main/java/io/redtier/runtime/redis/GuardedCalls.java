@@ -2,16 +2,16 @@ package io.redtier.runtime.redis;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Makes calls to one Redis cluster behind a circuit breaker, with one retry at most, and reports failures to the
+ * Makes calls to one Redis cluster behind a circuit breaker, with retries within one command timeout, and reports failures to the
  * {@link ClientSupervisor}. Thread-safe.
  */
 final class GuardedCalls {
@@ -34,18 +34,14 @@ final class GuardedCalls {
         this.supervisor = supervisor;
     }
 
-    /**
-     * Makes a call.
-     *
-     * @param safe whether it may be sent again if its outcome is unknown
-     */
-    <T> T call(Function<UnifiedJedis, T> command, boolean safe) {
-        if (!breaker.permits()) {
+    /** Makes a call, without waiting through an outage. */
+    <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
+        if (!breaker.permits(repeat.reads() && supervisor.outage() == null)) {
             throw unavailable("calls are suspended after failures: " + supervisor.lastError(), null);
         }
         long started = System.nanoTime();
         try {
-            T reply = attempt(command, safe, started);
+            T reply = attempt(command, repeat, started);
             breaker.succeeded(started);
             return reply;
         } catch (NodeFailedException e) {
@@ -55,7 +51,7 @@ final class GuardedCalls {
             breaker.succeeded(started);
             throw unavailable(e.getCause().getMessage(), e.getCause());
         } catch (JedisException | IllegalStateException e) {
-            throw failed(e, started);
+            throw failed(e, started, repeat.reads());
         } catch (RuntimeException | Error e) {
             // Caused by the caller, such as an argument out of range.
             breaker.abstained();
@@ -63,7 +59,7 @@ final class GuardedCalls {
         }
     }
 
-    private RedisUnavailableException failed(RuntimeException e, long started) {
+    private RedisUnavailableException failed(RuntimeException e, long started, boolean read) {
         if (e.getCause() instanceof NoSuchElementException) {
             breaker.abstained();
             return unavailable(
@@ -76,7 +72,8 @@ final class GuardedCalls {
             breaker.abstained();
             return unavailable("the call was aborted by an interrupt or an error in its thread", e);
         }
-        connectionFailed(started, e);
+        breaker.failed(started, e, read);
+        supervisor.suspect(e);
         return unavailable(e.getMessage(), e);
     }
 
@@ -92,14 +89,14 @@ final class GuardedCalls {
 
     /** Records a failure, and starts to reconnect. Does not block. */
     void connectionFailed(long started, RuntimeException cause) {
-        breaker.failed(started, cause);
+        breaker.failed(started, cause, false);
         supervisor.suspect(cause);
     }
 
-    private <T> T attempt(Function<UnifiedJedis, T> command, boolean safe, long started) {
+    private <T> T attempt(Function<UnifiedJedis, T> command, Repeat repeat, long started) {
         UnifiedJedis client = supervisor.client(settings.commandTimeout());
         if (client == null) {
-            throw new JedisConnectionException("not connected: " + supervisor.lastError());
+            throw new NotSentException("not connected: " + supervisor.lastError(), null);
         }
         try {
             return apply(command, client);
@@ -108,18 +105,26 @@ final class GuardedCalls {
             boolean own = CallerFailures.isCausedByCaller(e);
             boolean again = !exhausted
                     && !(own && Thread.currentThread().isInterrupted())
-                    && (safe || Failure.of(e) == Failure.NOT_EXECUTED);
+                    && (repeat.isIdempotent() || Failure.of(e) == Failure.NOT_EXECUTED);
             Duration left = settings.commandTimeout().minusNanos(System.nanoTime() - started);
             if (!again || left.isNegative()) {
                 throw e;
             }
-            if (!(e instanceof NodeFailedException) && !own) {
+            if (!(e instanceof NodeFailedException) && !own && !isReplaced(client, e)) {
                 supervisor.suspect(e);
                 supervisor.awaitRepair(left);
             }
             UnifiedJedis repaired = supervisor.client(Duration.ZERO);
-            return apply(command, repaired == null ? client : repaired);
+            // A switchover can close the connections of the new client too.
+            return repeat.reads() && !client.equals(repaired)
+                    ? attempt(command, repeat, started)
+                    : apply(command, repaired);
         }
+    }
+
+    /** Returns whether a call has failed only because its client was closed in favor of a new client. */
+    private boolean isReplaced(UnifiedJedis client, JedisException failure) {
+        return failure.getCause() instanceof IllegalStateException && !client.equals(supervisor.client(Duration.ZERO));
     }
 
     private static <T> T apply(Function<UnifiedJedis, T> command, UnifiedJedis client) {

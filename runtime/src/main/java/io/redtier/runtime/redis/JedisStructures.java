@@ -43,23 +43,23 @@ final class JedisStructures {
 
         @Override
         public double increment(String member, double by) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.zincrby(name, by, member));
+            return key.once((redis, name) -> redis.zincrby(name, by, member));
         }
 
         @Override
         public boolean remove(String member) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.zrem(name, member)) > 0;
+            return key.once((redis, name) -> redis.zrem(name, member)) > 0;
         }
 
         @Override
         public OptionalDouble score(String member) {
-            Double score = key.call(Repeat.PATIENT, (redis, name) -> redis.zscore(name, member));
+            Double score = key.call(Repeat.PATIENT_READ, (redis, name) -> redis.zscore(name, member));
             return score == null ? OptionalDouble.empty() : OptionalDouble.of(score);
         }
 
         @Override
         public OptionalLong rankFromTop(String member) {
-            Long rank = key.call(Repeat.PATIENT, (redis, name) -> redis.zrevrank(name, member));
+            Long rank = key.call(Repeat.PATIENT_READ, (redis, name) -> redis.zrevrank(name, member));
             return rank == null ? OptionalLong.empty() : OptionalLong.of(rank);
         }
 
@@ -67,7 +67,7 @@ final class JedisStructures {
         public List<RedisData.Scored> top(long skip, long count) {
             long last = atLeast(0, "skip", skip) + atLeastOne("count", count) - 1;
             return scored(key.call(
-                    Repeat.PATIENT,
+                    Repeat.PATIENT_READ,
                     (redis, name) -> redis.zrangeWithScores(
                             name, ZRangeParams.zrangeParams(skip, last).rev())));
         }
@@ -78,13 +78,13 @@ final class JedisStructures {
         public List<RedisData.Scored> below(double score, long count) {
             int most = (int) Math.min(atLeastOne("count", count), Integer.MAX_VALUE);
             return scored(key.call(
-                    Repeat.PATIENT,
+                    Repeat.PATIENT_READ,
                     (redis, name) -> redis.zrevrangeByScoreWithScores(name, "(" + score, "-inf", 0, most)));
         }
 
         @Override
         public long countAbove(double score) {
-            return key.call(Repeat.PATIENT, (redis, name) -> redis.zcount(name, "(" + score, "+inf"));
+            return key.call(Repeat.PATIENT_READ, (redis, name) -> redis.zcount(name, "(" + score, "+inf"));
         }
 
         private static List<RedisData.Scored> scored(List<Tuple> tuples) {
@@ -101,24 +101,24 @@ final class JedisStructures {
 
         @Override
         public long size() {
-            return key.call(Repeat.PATIENT, UnifiedJedis::zcard);
+            return key.call(Repeat.PATIENT_READ, UnifiedJedis::zcard);
         }
     }
 
     record JedisBitmap(Key key) implements RedisData.Bitmap {
         @Override
         public boolean set(long bit, boolean value) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.setbit(name, checked(bit), value));
+            return key.once((redis, name) -> redis.setbit(name, checked(bit), value));
         }
 
         @Override
         public boolean get(long bit) {
-            return key.call(Repeat.PATIENT, (redis, name) -> redis.getbit(name, checked(bit)));
+            return key.call(Repeat.PATIENT_READ, (redis, name) -> redis.getbit(name, checked(bit)));
         }
 
         @Override
         public long count() {
-            return key.call(Repeat.PATIENT, (redis, name) -> redis.bitcount(name));
+            return key.call(Repeat.PATIENT_READ, (redis, name) -> redis.bitcount(name));
         }
 
         private static long checked(long bit) {
@@ -149,30 +149,30 @@ final class JedisStructures {
 
         @Override
         public long pushTail(String element) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.rpush(name, element));
+            return key.once((redis, name) -> redis.rpush(name, element));
         }
 
         @Override
         public Optional<String> popHead() {
-            return Optional.ofNullable(key.call(Repeat.UNSAFE, (redis, name) -> redis.lpop(name)));
+            return Optional.ofNullable(key.once((redis, name) -> redis.lpop(name)));
         }
 
         @Override
         public List<String> range(long skip, long count) {
             long last = atLeast(0, "skip", skip) + atLeastOne("count", count) - 1;
-            return key.call(Repeat.PATIENT, (redis, name) -> redis.lrange(name, skip, last));
+            return key.call(Repeat.PATIENT_READ, (redis, name) -> redis.lrange(name, skip, last));
         }
 
         @Override
         public long size() {
-            return key.call(Repeat.PATIENT, UnifiedJedis::llen);
+            return key.call(Repeat.PATIENT_READ, UnifiedJedis::llen);
         }
     }
 
     record JedisCounter(Key key) implements RedisData.Counter {
         @Override
         public long add(long amount) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.incrBy(name, amount));
+            return key.once((redis, name) -> redis.incrBy(name, amount));
         }
 
         @Override
@@ -189,7 +189,7 @@ final class JedisStructures {
 
         @Override
         public long get() {
-            String value = key.call(Repeat.PATIENT, (redis, name) -> redis.get(name));
+            String value = key.call(Repeat.PATIENT_READ, (redis, name) -> redis.get(name));
             return value == null ? 0 : Long.parseLong(value);
         }
     }
@@ -197,19 +197,19 @@ final class JedisStructures {
     record JedisCounters(Key key) implements RedisData.Counters {
         @Override
         public long add(String field, long amount) {
-            return key.call(Repeat.UNSAFE, (redis, name) -> redis.hincrBy(name, field, amount));
+            return key.once((redis, name) -> redis.hincrBy(name, field, amount));
         }
 
         @Override
         public long get(String field) {
-            String value = key.call(Repeat.PATIENT, (redis, name) -> redis.hget(name, field));
+            String value = key.call(Repeat.PATIENT_READ, (redis, name) -> redis.hget(name, field));
             return value == null ? 0 : Long.parseLong(value);
         }
 
         @Override
         public Map<String, Long> all() {
             Map<String, Long> numbers = new HashMap<>();
-            key.call(Repeat.PATIENT, UnifiedJedis::hgetAll)
+            key.call(Repeat.PATIENT_READ, UnifiedJedis::hgetAll)
                     .forEach((field, value) -> numbers.put(field, Long.valueOf(value)));
             return numbers;
         }

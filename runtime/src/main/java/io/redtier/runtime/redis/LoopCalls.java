@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import redis.clients.jedis.CommandObject;
 
 /**
- * Calls Redis from one event loop without blocking it, over one pipelined connection per primary. This class handles only
+ * Calls Redis from one event loop without blocking it, over two pipelined connections per primary, so that reads do not wait
+ * behind paused scripts. This class handles only
  * the usual case: a healthy node with an open connection. It never waits for a connection, follows a redirection or
  * repeats a call. The caller passes such calls to {@link RedisConnection} in another thread.
  *
@@ -29,7 +30,8 @@ public final class LoopCalls implements AutoCloseable {
     private static final long MAX_COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final EventLoop loop;
-    private final Map<Route, LoopConnection> connections = new HashMap<>();
+    private final Map<Route, LoopConnection> forReads = new HashMap<>();
+    private final Map<Route, LoopConnection> forScripts = new HashMap<>();
     private final Runnable collector = this::collect;
 
     /** The connections with calls to send. While there are any, {@link #collect} is scheduled. */
@@ -82,6 +84,7 @@ public final class LoopCalls implements AutoCloseable {
         if (route == null) {
             return false;
         }
+        Map<Route, LoopConnection> connections = command instanceof ScriptCall ? forScripts : forReads;
         LoopConnection connection = connections.get(route);
         if (connection == null) {
             connection = new LoopConnection(
@@ -123,6 +126,7 @@ public final class LoopCalls implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        List.copyOf(connections.values()).forEach(LoopConnection::close);
+        List.copyOf(forReads.values()).forEach(LoopConnection::close);
+        List.copyOf(forScripts.values()).forEach(LoopConnection::close);
     }
 }

@@ -58,7 +58,7 @@ public final class PipelinedCalls {
             List<Object> found = withUnavailable(
                     redis,
                     redis.isClustered()
-                            ? redis.call(client -> client.executeCommand(bulk), Repeat.SAFE)
+                            ? redis.call(client -> client.executeCommand(bulk), Repeat.READ)
                             : redis.read(from, keys.get(0), client -> client.executeCommand(bulk)));
             found.replaceAll(PipelinedCalls::string);
             return found;
@@ -82,7 +82,7 @@ public final class PipelinedCalls {
 
     /** How many bytes a String has; 0: there is none. */
     public static long length(RedisConnection redis, String key) {
-        return redis.call(client -> client.strlen(key.getBytes(StandardCharsets.UTF_8)), Repeat.SAFE);
+        return redis.call(client -> client.strlen(key.getBytes(StandardCharsets.UTF_8)), Repeat.READ);
     }
 
     static Object string(Object reply) {

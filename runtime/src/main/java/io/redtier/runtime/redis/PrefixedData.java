@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
@@ -22,6 +25,7 @@ import redis.clients.jedis.UnifiedJedis;
 public final class PrefixedData implements RedisData {
     private static final int MAX_NAME_LENGTH = 1024;
     private static final int CALLS_AT_ONCE = 1000;
+    private static final CommandObjects COMMANDS = new CommandObjects(RedisProtocol.RESP2);
     private static final Script ADD_EXISTING = Script.load("sorted_set_add_existing");
 
     private final Supplier<Place> places;
@@ -61,7 +65,9 @@ public final class PrefixedData implements RedisData {
         for (int from = 0; from < calls.size(); from += CALLS_AT_ONCE) {
             List<ScriptBatch.Call> some = calls.subList(from, Math.min(from + CALLS_AT_ONCE, calls.size()));
             added +=
-                    translateErrors("one of the keys holds", () -> ScriptBatch.run(place.redis(), ADD_EXISTING, some))
+                    translateErrors(
+                                    "one of the keys holds",
+                                    () -> ScriptBatch.run(place.redis(), ADD_EXISTING, some, Repeat.PATIENT))
                             .stream()
                             .mapToLong(reply -> (Long) reply)
                             .sum();
@@ -106,7 +112,7 @@ public final class PrefixedData implements RedisData {
     @Override
     public boolean delete(String name) {
         // A repeated call would find nothing to delete.
-        return key(name).call(Repeat.UNSAFE, UnifiedJedis::del) > 0;
+        return key(name).once(CommandObjects::del) > 0;
     }
 
     @Override
@@ -117,7 +123,7 @@ public final class PrefixedData implements RedisData {
 
     @Override
     public Optional<Duration> timeToLive(String name) {
-        long millis = key(name).call(Repeat.PATIENT, UnifiedJedis::pttl);
+        long millis = key(name).call(Repeat.PATIENT_READ, UnifiedJedis::pttl);
         return millis < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
     }
 
@@ -163,12 +169,17 @@ public final class PrefixedData implements RedisData {
     /** Runs commands on the key of a name. */
     record Key(Supplier<Place> places, String name) {
         <T> T call(Repeat repeat, BiFunction<UnifiedJedis, String, T> command) {
-            return at((redis, key) -> redis.call(client -> command.apply(client, key), repeat));
+            return at((redis, key) -> redis.call(key, client -> command.apply(client, key), repeat));
+        }
+
+        /** Runs a command that is not idempotent. */
+        <T> T once(BiFunction<CommandObjects, String, CommandObject<T>> command) {
+            return at((redis, key) -> redis.execute(key, command.apply(COMMANDS, key), Repeat.PATIENT_ONCE));
         }
 
         /** Runs a script that must not be repeated. */
         Object eval(Script script, List<byte[]> arguments) {
-            return at((redis, key) -> redis.eval(script, List.of(key), arguments, Repeat.UNSAFE));
+            return at((redis, key) -> redis.eval(script, List.of(key), arguments, Repeat.PATIENT_ONCE));
         }
 
         /** The same with another name, which must be in the same slot. */
@@ -184,7 +195,7 @@ public final class PrefixedData implements RedisData {
                             + "\" are in different slots of the Redis Cluster; put the"
                             + " same hash tag in both names, such as {points}");
                 }
-                return redis.eval(script, List.of(key, second), arguments, Repeat.UNSAFE);
+                return redis.eval(script, List.of(key, second), arguments, Repeat.PATIENT_ONCE);
             });
         }
 
@@ -207,7 +218,7 @@ public final class PrefixedData implements RedisData {
             if (message == null) {
                 throw new IllegalArgumentException("the message for " + key.name() + " must not be null");
             }
-            return key.call(Repeat.UNSAFE, (redis, channel) -> redis.publish(channel, message));
+            return key.once((redis, channel) -> redis.publish(channel, message));
         }
 
         @Override

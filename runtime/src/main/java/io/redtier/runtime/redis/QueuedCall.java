@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.CommandObject;
@@ -33,7 +34,11 @@ final class QueuedCall {
     }
 
     CommandObject<?> command() {
-        return command;
+        return AwaitedCall.unwrap(command);
+    }
+
+    Duration timeout(Duration least) {
+        return AwaitedCall.timeout(command, least);
     }
 
     /** Claims it for sending; false if it is no longer queued. */

@@ -14,13 +14,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Calls the primaries of one Redis cluster, each call in bounded time: a pool with a wait limit, connect and reply
- * timeouts, one retry at most, and a circuit breaker. Calls throw {@link RedisUnavailableException} and nothing else.
+ * timeouts, bounded retries, and a circuit breaker. Calls throw {@link RedisUnavailableException} and nothing else.
  * Thread-safe.
  */
 public final class RedisConnection implements AutoCloseable {
@@ -34,7 +35,25 @@ public final class RedisConnection implements AutoCloseable {
          */
         PATIENT,
         /** Not idempotent: it is sent once. */
-        UNSAFE
+        UNSAFE,
+        /** Not idempotent: it waits as long as a {@link #PATIENT} call, but is repeated only if it was unsent or rejected. */
+        PATIENT_ONCE,
+        /** As {@link #SAFE}, and answered while writes are paused. A script that does write takes a second round trip. */
+        READ,
+        /** As {@link #READ} and {@link #PATIENT}. */
+        PATIENT_READ;
+
+        boolean reads() {
+            return this == READ || this == PATIENT_READ;
+        }
+
+        boolean waits() {
+            return this == PATIENT || this == PATIENT_ONCE || this == PATIENT_READ;
+        }
+
+        boolean isIdempotent() {
+            return this != UNSAFE && this != PATIENT_ONCE;
+        }
     }
 
     private final String cluster;
@@ -46,6 +65,7 @@ public final class RedisConnection implements AutoCloseable {
     private final Breaker breaker;
     private final ClientSupervisor supervisor;
     private final GuardedCalls calls;
+    private final Retries retries;
     private final LoopRoutes loopRoutes;
     private final Replicas replicas;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -79,6 +99,7 @@ public final class RedisConnection implements AutoCloseable {
                 // Otherwise near caches would miss invalidations on a node that has failed or was replaced.
                 () -> subscriptions.disconnect(node -> !primaries.usable().test(node)));
         this.calls = new GuardedCalls(cluster, settings, meters, breaker, supervisor);
+        this.retries = new Retries(settings.retryFor(), supervisor, key -> clustered ? nodes.owner(slot(key)) : null);
         this.loopRoutes = new LoopRoutes(entry, settings, () -> closed ? null : primaries, nodes, calls);
         for (CallQueue.Kind kind : CallQueue.Kind.values()) {
             queues.put(kind, new CallQueue(this, kind, settings.commandTimeout()));
@@ -94,9 +115,8 @@ public final class RedisConnection implements AutoCloseable {
         return loopRoutes;
     }
 
-    /** How long {@link Repeat#PATIENT} calls are tried again. */
-    Duration retryFor() {
-        return settings.retryFor() == null ? Duration.ZERO : settings.retryFor();
+    Retries.Attempts attempts(String key, Repeat repeat) {
+        return known().retries.begin(key, repeat);
     }
 
     /**
@@ -119,7 +139,7 @@ public final class RedisConnection implements AutoCloseable {
     /** The value of a String key, or null. */
     public byte[] get(String key) {
         byte[] name = ScriptValues.bytes(key);
-        return call(client -> client.get(name), Repeat.SAFE);
+        return call(client -> client.get(name), Repeat.READ);
     }
 
     /** Deletes keys of one slot in one command. */
@@ -142,7 +162,12 @@ public final class RedisConnection implements AutoCloseable {
 
     /** As {@link #eval(Script, List, List, Repeat)}; calls that come at the same time may be merged. */
     public Object eval(ScriptCall script, Repeat repeat) {
-        return call(client -> client.executeCommand(script), repeat);
+        return execute(script.keys().get(0), repeat.reads() ? script.readOnly() : script, repeat);
+    }
+
+    /** Runs a {@link Repeat#PATIENT} script, and starts no retry after {@code time}. */
+    public Object evalWithin(ScriptCall script, Duration time) {
+        return attempts(script.keys().get(0), Repeat.PATIENT).atMost(time).run(() -> eval(script, Repeat.SAFE));
     }
 
     /**
@@ -157,7 +182,10 @@ public final class RedisConnection implements AutoCloseable {
         }
         List<byte[]> names = keys.stream().map(ScriptValues::bytes).toList();
         Duration patience = settings.commandTimeout().dividedBy(2);
-        return call(client -> ReplicatedReply.eval(client, script, names, args, replicas, patience), repeat);
+        return call(
+                keys.get(0),
+                PipelineWrite.of(client -> ReplicatedReply.eval(client, script, names, args, replicas, patience)),
+                repeat);
     }
 
     /**
@@ -214,7 +242,7 @@ public final class RedisConnection implements AutoCloseable {
     /** Reads the operator's {@link ZoneHint} for an instance, unless the application has never read from replicas. */
     public void refreshZone(String reportsKey, String instance) {
         if (replicas.isUsed()) {
-            String hint = call(client -> client.hget(reportsKey, ZoneHint.field(instance)), Repeat.SAFE);
+            String hint = call(client -> client.hget(reportsKey, ZoneHint.field(instance)), Repeat.READ);
             replicas.prefer(ZoneHint.read(hint).map(ZoneHint::addresses).orElse(List.of()));
         }
     }
@@ -332,12 +360,25 @@ public final class RedisConnection implements AutoCloseable {
                 return reply;
             }
         }
-        return call(command, Repeat.SAFE);
+        return call(command, Repeat.READ);
     }
 
+    <T> T execute(String key, CommandObject<T> command, Repeat repeat) {
+        if (repeat != Repeat.PATIENT_ONCE) {
+            return call(key, client -> client.executeCommand(command), repeat);
+        }
+        Retries.Attempts attempts = attempts(key, repeat);
+        return attempts.run(
+                () -> call(client -> client.executeCommand(AwaitedCall.of(command, attempts.left())), repeat));
+    }
+
+    /** Makes a call, which waits through an outage of the key's node if {@code repeat} says so. */
+    <T> T call(String key, Function<UnifiedJedis, T> command, Repeat repeat) {
+        return repeat.waits() ? attempts(key, repeat).run(() -> call(command, repeat)) : call(command, repeat);
+    }
+
+    /** Makes a call, without waiting through an outage. */
     <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
-        return repeat == Repeat.PATIENT
-                ? Retries.within(retryFor(), () -> current().calls.call(command, true))
-                : current().calls.call(command, repeat == Repeat.SAFE);
+        return current().calls.call(command, repeat);
     }
 }

@@ -138,7 +138,7 @@ final class Replicas implements AutoCloseable {
                 replica.breaker.abstained();
             } else {
                 replica.lastFailure.set(Failure.reason(e));
-                replica.breaker.failed(started, e);
+                replica.breaker.failed(started, e, true);
             }
             return null;
         } catch (RuntimeException | Error e) {

@@ -1,59 +1,111 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.HostAndPort;
 
-/** Retries idempotent calls with exponential backoff and jitter while Redis is unavailable. Stateless. */
+/** Decides how long the calls to one Redis cluster wait through an outage, with exponential backoff and jitter. Thread-safe. */
 final class Retries {
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long MAX_PAUSE_MILLIS = 1000;
+    /** The longest pause while the outage may be a switchover. */
+    private static final long MAX_EARLY_PAUSE_MILLIS = 200;
 
-    private Retries() {}
+    private final Duration retryFor;
+    private final ClientSupervisor supervisor;
+    private final Function<String, HostAndPort> nodes;
+    private final Outages outages = new Outages();
 
     /**
-     * @param time how long to go on; zero: one try
-     * @throws RedisUnavailableException the last one, or that of a command that Redis refused
+     * @param retryFor see {@link ConnectionSettings#retryFor}
+     * @param nodes    returns the {@link Outages.Scope#node} of a key
      */
-    static <T> T within(Duration time, Supplier<T> call) {
-        Pauses pauses = new Pauses(time);
-        while (true) {
-            try {
-                return call.get();
-            } catch (RedisUnavailableException e) {
-                long pause = pauses.next(e);
-                if (pause < 0 || !Sleep.forMillis(pause)) {
-                    throw e;
+    Retries(Duration retryFor, ClientSupervisor supervisor, Function<String, HostAndPort> nodes) {
+        this.retryFor = retryFor;
+        this.supervisor = supervisor;
+        this.nodes = nodes;
+    }
+
+    Attempts begin(String key, Repeat repeat) {
+        return new Attempts(key, repeat);
+    }
+
+    /** The attempts of one call. Used by one thread at a time. */
+    final class Attempts {
+        private final Outages.Scope scope;
+        private final boolean idempotent;
+        private final long started = System.nanoTime();
+        private long limit = (retryFor == null ? ConnectionSettings.SWITCHOVER : retryFor).toNanos();
+        private long sent = started;
+        private long longestPause = FIRST_PAUSE_MILLIS;
+
+        private Attempts(String key, Repeat repeat) {
+            this.scope = new Outages.Scope(nodes.apply(key), repeat.reads());
+            this.idempotent = repeat.isIdempotent();
+        }
+
+        Attempts atMost(Duration time) {
+            limit = Math.min(limit, time.toNanos());
+            return this;
+        }
+
+        /** Returns how long the call may still wait; zero or less if it may not. */
+        Duration left() {
+            long now = System.nanoTime();
+            long left = limit - (now - started);
+            if (retryFor == null) {
+                ClientSupervisor.Outage disconnected = supervisor.outage();
+                long age = Math.max(outages.age(scope, now), disconnected == null ? 0 : now - disconnected.since());
+                left = supervisor.isClosed() ? 0 : Math.min(left, ConnectionSettings.SWITCHOVER.toNanos() - age);
+            }
+            return Duration.ofNanos(left);
+        }
+
+        /** Makes the attempts in the caller's thread, and throws the last failure. */
+        <T> T run(Supplier<T> attempt) {
+            while (true) {
+                try {
+                    T reply = attempt.get();
+                    succeeded();
+                    return reply;
+                } catch (RedisUnavailableException e) {
+                    long pause = failed(e);
+                    if (pause < 0 || !Sleep.forMillis(pause)) {
+                        throw e;
+                    }
                 }
             }
         }
-    }
 
-    /** The pauses between the attempts of one call. Used by one thread at a time. */
-    static final class Pauses {
-        private final Duration time;
-        private final long started = System.nanoTime();
-        private long longest = FIRST_PAUSE_MILLIS;
-
-        /** @param time how long to go on; zero: one try */
-        Pauses(Duration time) {
-            this.time = time;
+        void succeeded() {
+            outages.succeeded(scope);
         }
 
-        /** The pause before the next attempt in ms; below 0: there is none. */
-        long next(RedisUnavailableException failure) {
+        /** Returns the pause before the next attempt in ms; below 0 if there is none. */
+        long failed(RedisUnavailableException failure) {
+            if (!Failure.permitsRetry(failure.getCause(), true)) {
+                // The error of a healthy server is no outage.
+                return -1;
+            }
+            long now = System.nanoTime();
+            outages.failed(scope, sent, now);
+            long left = left().toMillis();
+            if (left <= 0 || !Failure.permitsRetry(failure.getCause(), idempotent)) {
+                return -1;
+            }
             // With jitter, so that calls that failed together are not repeated together.
-            long millis = longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
-            longest = Math.min(2 * longest, MAX_PAUSE_MILLIS);
-            Duration left = time.minusNanos(System.nanoTime() - started).minusMillis(millis);
-            return left.isNegative() || isRefusal(failure) ? -1 : millis;
+            long pause = Math.min(
+                    left, longestPause / 2 + ThreadLocalRandom.current().nextLong(longestPause / 2 + 1));
+            boolean early = now - started < ConnectionSettings.SWITCHOVER.toNanos();
+            longestPause = Math.min(2 * longestPause, early ? MAX_EARLY_PAUSE_MILLIS : MAX_PAUSE_MILLIS);
+            sent = now + TimeUnit.MILLISECONDS.toNanos(pause);
+            return pause;
         }
-    }
-
-    private static boolean isRefusal(RedisUnavailableException e) {
-        return e.getCause() instanceof JedisException cause && Failure.of(cause) == Failure.ANSWERED;
     }
 }

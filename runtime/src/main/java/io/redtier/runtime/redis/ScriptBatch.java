@@ -23,6 +23,10 @@ public final class ScriptBatch {
      * @return the replies in the order of the calls, each as of {@link RedisConnection#eval}
      */
     public static List<Object> run(RedisConnection redis, Script script, List<Call> calls) {
+        return run(redis, script, calls, Repeat.SAFE);
+    }
+
+    static List<Object> run(RedisConnection redis, Script script, List<Call> calls, Repeat repeat) {
         if (calls.isEmpty()) {
             return List.of();
         }
@@ -30,6 +34,7 @@ public final class ScriptBatch {
                 .map(call -> new ScriptCall(script, call.keys(), call.args(), null))
                 .toList());
         return redis.call(
+                calls.get(0).keys().get(0),
                 client -> {
                     List<Object> replies = client.executeCommand(all);
                     for (Object reply : replies) {
@@ -39,6 +44,6 @@ public final class ScriptBatch {
                     }
                     return replies;
                 },
-                Repeat.SAFE);
+                repeat);
     }
 }

@@ -15,17 +15,40 @@ public final class ScriptCall extends CommandObject<Object> {
     private final List<String> keys;
     private final List<byte[]> args;
     private final ScriptMerge merge;
+    private final boolean readOnly;
 
     /**
      * @param keys  of one slot, one or more
      * @param merge how it becomes one with others, or null if it is always sent by itself
      */
     public ScriptCall(Script script, List<String> keys, List<byte[]> args, ScriptMerge merge) {
+        this(script, keys, args, merge, false);
+    }
+
+    private ScriptCall(Script script, List<String> keys, List<byte[]> args, ScriptMerge merge, boolean readOnly) {
         super(null, BuilderFactory.RAW_OBJECT);
         this.script = script;
         this.keys = keys;
         this.args = args;
         this.merge = merge;
+        this.readOnly = readOnly;
+    }
+
+    /** Returns this call as EVALSHA_RO, which Redis answers while writes are paused. */
+    ScriptCall readOnly() {
+        return new ScriptCall(script, keys, args, null, true);
+    }
+
+    boolean isReadOnly() {
+        return readOnly;
+    }
+
+    /** Returns a read-only script as an ordinary script, and any other command unchanged. */
+    @SuppressWarnings("unchecked")
+    static <T> CommandObject<T> writable(CommandObject<T> command) {
+        return command instanceof ScriptCall call && call.readOnly
+                ? (CommandObject<T>) new ScriptCall(call.script, call.keys, call.args, null)
+                : command;
     }
 
     public List<String> keys() {
@@ -46,12 +69,13 @@ public final class ScriptCall extends CommandObject<Object> {
 
     @Override
     public CommandArguments getArguments() {
-        return arguments(Command.EVALSHA, script.sha());
+        return arguments(readOnly ? Command.EVALSHA_RO : Command.EVALSHA, script.sha());
     }
 
     /** The same call for a server that does not know the script (yet, or after a failover): it will know it then. */
     CommandObject<Object> bySource() {
-        return new CommandObject<>(arguments(Command.EVAL, script.source()), BuilderFactory.RAW_OBJECT);
+        return new CommandObject<>(
+                arguments(readOnly ? Command.EVAL_RO : Command.EVAL, script.source()), BuilderFactory.RAW_OBJECT);
     }
 
     private CommandArguments arguments(Command command, byte[] what) {

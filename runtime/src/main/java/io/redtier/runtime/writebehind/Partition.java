@@ -5,9 +5,11 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import static io.redtier.runtime.redis.ScriptValues.text;
 
 import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.ScriptCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -120,7 +122,7 @@ record Partition(RedisConnection redis, String base) {
 
     /** The newest pending value, or null. */
     byte[] read(String key) {
-        return (byte[]) redis.eval(READ, List.of(changes(), pending()), List.of(name(key)), Repeat.SAFE);
+        return (byte[]) redis.eval(READ, List.of(changes(), pending()), List.of(name(key)), Repeat.READ);
     }
 
     /**
@@ -183,11 +185,8 @@ record Partition(RedisConnection redis, String base) {
     }
 
     private boolean remove(List<byte[]> arguments) {
-        return isOne(redis.eval(
-                DONE,
-                List.of(owner(), changes(), pending(), failures(), newestDead(), unsettled()),
-                arguments,
-                Repeat.SAFE));
+        List<String> keys = List.of(owner(), changes(), pending(), failures(), newestDead(), unsettled());
+        return isOne(redis.evalWithin(new ScriptCall(DONE, keys, arguments, null), ConnectionSettings.SWITCHOVER));
     }
 
     /** Counts a failure of one key; returns whether its change became a dead letter. */
@@ -204,13 +203,14 @@ record Partition(RedisConnection redis, String base) {
 
     /** Indexes the dead letters by key, also those of older libraries. */
     void adoptDead() {
+        adoptDead(Repeat.SAFE);
+    }
+
+    void adoptDead(Repeat repeat) {
         boolean more = true;
         while (more) {
             more = isOne(redis.eval(
-                    ADOPT,
-                    List.of(dead(), newestDead(), failures(), pending()),
-                    List.of(bytes(LONGEST_READ)),
-                    Repeat.SAFE));
+                    ADOPT, List.of(dead(), newestDead(), failures(), pending()), List.of(bytes(LONGEST_READ)), repeat));
         }
     }
 
@@ -226,36 +226,41 @@ record Partition(RedisConnection redis, String base) {
                 DEAD,
                 List.of(dead(), changes(), pending(), failures(), newestDead()),
                 List.of(bytes(id), bytes(again ? 1 : 0)),
-                Repeat.UNSAFE);
+                Repeat.PATIENT_ONCE);
         return reply == null ? null : new TakenOut(key(reply.get(0)), isOne(reply.get(1)));
     }
 
     Content content() {
-        return content(0, FIRST);
+        return content(Repeat.READ);
+    }
+
+    Content content(Repeat repeat) {
+        return content(0, FIRST, repeat);
     }
 
     /** The newest dead letters; large ones take several round trips. */
     List<Dead> letters(int most) {
         List<Dead> letters = new ArrayList<>();
-        List<Dead> some = content(most, FIRST).letters();
+        List<Dead> some = content(most, FIRST, Repeat.PATIENT_READ).letters();
         while (!some.isEmpty()) {
             letters.addAll(some);
             some = letters.size() == most
                     ? List.of()
                     : content(
                                     most - letters.size(),
-                                    letters.get(letters.size() - 1).id())
+                                    letters.get(letters.size() - 1).id(),
+                                    Repeat.PATIENT_READ)
                             .letters();
         }
         return letters;
     }
 
-    private Content content(int mostDead, String before) {
+    private Content content(int mostDead, String before, Repeat repeat) {
         List<?> reply = (List<?>) redis.eval(
                 STATS,
                 List.of(changes(), dead()),
                 List.of(bytes(mostDead), bytes(before), bytes(LONGEST_READ)),
-                Repeat.SAFE);
+                repeat);
         List<Dead> letters = new ArrayList<>();
         for (Object item : reply.subList(3, reply.size())) {
             List<?> letter = (List<?>) item;

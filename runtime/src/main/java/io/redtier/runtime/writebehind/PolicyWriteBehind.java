@@ -5,6 +5,7 @@ import io.redtier.runtime.BatchWriter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.WriteBehind;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
         }
         pendingWrites.site();
         pendingWrites.noteFlusher();
-        Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, this::stats, meters);
+        Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, () -> stats(Repeat.READ), meters);
         running.add(flusher);
         flusher.start();
         return () -> {
@@ -64,11 +65,15 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
 
     @Override
     public Stats stats() {
+        return stats(Repeat.PATIENT_READ);
+    }
+
+    private Stats stats(Repeat repeat) {
         long pending = 0;
         long dead = 0;
         long oldest = 0;
         for (Partition partition : partitions()) {
-            Partition.Content content = partition.content();
+            Partition.Content content = partition.content(repeat);
             pending += content.pending();
             dead += content.dead();
             oldest = Math.max(oldest, content.oldestAgeMillis());
@@ -132,7 +137,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
             return null;
         }
         Partition partition = partitions().get(number);
-        partition.adoptDead();
+        partition.adoptDead(Repeat.PATIENT);
         return partition.takeDead(id.substring(2), again);
     }
 

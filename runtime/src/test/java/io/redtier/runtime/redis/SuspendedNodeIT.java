@@ -148,7 +148,7 @@ class SuspendedNodeIT {
 
     private void openBreaker() {
         while (breaker.permits()) {
-            breaker.failed(System.nanoTime(), new IOException("no answer"));
+            breaker.failed(System.nanoTime(), new IOException("no answer"), true);
         }
     }
 

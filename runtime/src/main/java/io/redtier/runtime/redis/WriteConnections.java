@@ -1,0 +1,105 @@
+package io.redtier.runtime.redis;
+
+import java.util.NoSuchElementException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Lends the connections of one node to writes, except for a quarter, so that paused writes leave some to reads. Thread-safe. */
+final class WriteConnections {
+    /** A reply this recent shows that the node accepts writes. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final Supplier<Connection> pool;
+    private final Semaphore permits;
+    private final long maxWaitNanos;
+    private volatile long lastReply = System.nanoTime() - RECENT_NANOS;
+
+    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings) {
+        this.pool = pool;
+        this.permits = new Semaphore(Math.max(1, settings.maxConnections() * 3 / 4));
+        this.maxWaitNanos = settings.commandTimeout().toNanos() / 2;
+    }
+
+    BorrowedConnection borrow() {
+        acquire();
+        try {
+            return BorrowedConnection.of(pool, permits::release);
+        } catch (RuntimeException | Error e) {
+            permits.release();
+            throw e;
+        }
+    }
+
+    /**
+     * Borrows a connection for commands that must not be sent twice. Their outcome would be unknown if the node had closed the
+     * idle connection, or closed it during a write pause. Without a recent reply, an empty script therefore goes first.
+     */
+    BorrowedConnection borrowChecked() {
+        BorrowedConnection borrowed = borrow();
+        try {
+            if (System.nanoTime() - lastReply >= RECENT_NANOS) {
+                check(borrowed.connection());
+            }
+            return borrowed;
+        } catch (RuntimeException | Error e) {
+            borrowed.close();
+            throw e;
+        }
+    }
+
+    /** Notes that a command on a checked connection has succeeded. */
+    void noteReply() {
+        lastReply = System.nanoTime();
+    }
+
+    private static void check(Connection connection) {
+        try {
+            connection.executeCommand(
+                    new CommandArguments(Command.EVAL).add("return 1").add(0));
+        } catch (JedisDataException e) {
+            // A proxy may reject a script without keys. The connection works, and the command gets its own reply.
+        } catch (JedisConnectionException e) {
+            throw new NotSentException(e.getMessage(), e);
+        }
+    }
+
+    <T> T run(PipelineWrite<T> write) {
+        acquire();
+        try {
+            return write.run();
+        } finally {
+            permits.release();
+        }
+    }
+
+    /** Like a call, the wait is not interruptible. */
+    private void acquire() {
+        if (permits.tryAcquire()) {
+            return;
+        }
+        long end = System.nanoTime() + maxWaitNanos;
+        boolean interrupted = false;
+        boolean acquired = false;
+        while (!acquired && end - System.nanoTime() > 0) {
+            try {
+                acquired = permits.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        if (!acquired) {
+            throw new JedisException(
+                    "no connection became free", new NoSuchElementException("all connections for writes are in use"));
+        }
+    }
+}
