@@ -14,12 +14,12 @@ public interface Job<T> {
     int attempt();
 
     /**
-     * Tells how far the job is, and gives it {@code visibilityTimeout} more from now on. To be called more often than
-     * that by a job that takes longer.
+     * Reports the job's progress, and restarts its {@code visibilityTimeout}. A longer job must call this method more
+     * often than that timeout. While Redis is unavailable, the report is retried in the background.
      *
      * @param percent 0 to 100
      * @throws JobLostException          if another worker has the job by now: stop
-     * @throws RedisUnavailableException if Redis cannot say
+     * @throws RedisUnavailableException if Redis is unavailable, and the {@code visibilityTimeout} has expired
      */
     void progress(int percent);
 

@@ -4,6 +4,7 @@ import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.JobReturnedException;
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.queue.JobErrors.Stop;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
@@ -11,6 +12,7 @@ import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,11 @@ final class JobRun<T> {
     private volatile long deadline;
     private volatile int progress;
     private volatile String resultJson;
+    /** The last sign of life, if Redis has not recorded it. */
+    private final AtomicReference<Extension> unsent = new AtomicReference<>();
+
+    /** @param percent null if the handler has reported no progress with it */
+    private record Extension(Integer percent) {}
     /** Guarded by this: what interrupts the handler while it runs, and why it was interrupted. */
     private Runnable interrupter;
 
@@ -214,6 +221,35 @@ final class JobRun<T> {
         return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, null, result));
     }
 
+    boolean hasUnsentExtension() {
+        return unsent.get() != null;
+    }
+
+    /** Tries once to send a sign of life that Redis has not recorded. */
+    void retryExtension() {
+        Extension extension = unsent.get();
+        try {
+            if (extension != null) {
+                send(extension, Duration.ZERO);
+                unsent.compareAndSet(extension, null);
+            }
+        } catch (RedisUnavailableException e) {
+            LOG.debug("job {} of queue \"{}\" could not be extended yet", claimed.id(), work.queue(), e);
+        }
+    }
+
+    /** Returns false if another worker has the job. */
+    private boolean send(Extension extension, Duration maxWait) {
+        long before = System.nanoTime();
+        Duration timeout = site.policy().visibilityTimeout();
+        boolean held =
+                site.store().extend(claimed, timeout, extension.percent(), event(JobEvent.Type.Progress), maxWait);
+        if (held) {
+            prolong(before);
+        }
+        return held;
+    }
+
     private void prolong(long since) {
         deadline = since + site.policy().visibilityTimeout().toNanos();
     }
@@ -309,12 +345,19 @@ final class JobRun<T> {
         }
 
         private void extend(Integer percent) {
-            long before = System.nanoTime();
-            if (!site.store()
-                    .extend(claimed, site.policy().visibilityTimeout(), percent, event(JobEvent.Type.Progress))) {
-                throw new JobLostException(work.queue(), claimed.id());
+            Extension earlier = unsent.getAndSet(null);
+            Extension extension = percent == null && earlier != null ? earlier : new Extension(percent);
+            try {
+                // The other half of the lease is left to the handler.
+                if (!send(extension, Duration.ofNanos((deadline - System.nanoTime()) / 2))) {
+                    throw new JobLostException(work.queue(), claimed.id());
+                }
+            } catch (RedisUnavailableException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw e;
+                }
+                unsent.set(extension);
             }
-            prolong(before);
         }
     }
 }

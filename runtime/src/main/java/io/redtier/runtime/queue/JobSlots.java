@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -24,6 +25,7 @@ final class JobSlots<T> {
 
     private final FinishedJobs<JobRun<T>> finished = new FinishedJobs<>();
     private final ExecutorService executor;
+    private final AtomicBoolean extending = new AtomicBoolean();
     private volatile boolean closed;
     private volatile boolean abandoned;
 
@@ -100,12 +102,31 @@ final class JobSlots<T> {
         }
     }
 
-    /** Retries the jobs for which {@link #recordSeparately} found no thread. */
+    /** Retries the jobs for which {@link #recordSeparately} found no thread, and the extensions that have failed. */
     void retryUnrecorded() {
+        retryExtensions();
         for (JobRun<T> run : Set.copyOf(unrecorded)) {
             if (unrecorded.remove(run)) {
                 recordSeparately(run);
             }
+        }
+    }
+
+    private void retryExtensions() {
+        if (abandoned || busy.stream().noneMatch(JobRun::hasUnsentExtension) || extending.getAndSet(true)) {
+            return;
+        }
+        try {
+            executor.execute(() -> {
+                try {
+                    busy.forEach(JobRun::retryExtension);
+                } finally {
+                    extending.set(false);
+                }
+            });
+        } catch (RuntimeException | Error e) {
+            // No thread is available. The next call tries again.
+            extending.set(false);
         }
     }
 

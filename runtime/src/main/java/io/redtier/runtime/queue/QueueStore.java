@@ -10,6 +10,7 @@ import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.redis.ScriptValues;
 import io.redtier.runtime.redis.Subscription.Topic;
 import java.time.Duration;
@@ -145,8 +146,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     }
 
     /** False if another worker has it; {@code percent} null: only a sign of life. */
-    boolean extend(Claimed job, Duration silence, Integer percent, byte[] event) {
-        return isOne(redis.eval(
+    boolean extend(Claimed job, Duration silence, Integer percent, byte[] event, Duration maxWait) {
+        ScriptCall call = new ScriptCall(
                 EXTEND,
                 List.of(keys.ready(), keys.leases(), keys.meta(), keys.job(job.id())),
                 List.of(
@@ -156,7 +157,8 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                         bytes(percent == null ? "" : percent.toString()),
                         bytes(keys.events()),
                         event),
-                Repeat.PATIENT));
+                null);
+        return isOne(redis.evalWithin(call, maxWait));
     }
 
     JobRemoval removal() {
@@ -164,12 +166,12 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     }
 
     QueueStats stats() {
-        return stats(Repeat.PATIENT);
+        return stats(Repeat.PATIENT_READ);
     }
 
     /** Fails soon while Redis is unavailable. */
     QueueStats statsWithoutWaiting() {
-        return stats(Repeat.SAFE);
+        return stats(Repeat.READ);
     }
 
     private QueueStats stats(Repeat repeat) {
