@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionFactory;
 
 /** A sidecar with the local API, and a Java app with the same policies, on a real Redis. Checks every response's contract. */
@@ -79,10 +80,20 @@ final class ApiWorld implements AutoCloseable {
 
     /** @param policies lines of properties without the prefix {@code redtier.} */
     ApiWorld(Path directory, String policies, ApiLimits limits, Map<String, String> variables) throws IOException {
+        this(directory, policies, limits, variables, builder -> builder.commandTimeout(Duration.ofSeconds(10)));
+    }
+
+    ApiWorld(
+            Path directory,
+            String policies,
+            ApiLimits limits,
+            Map<String, String> variables,
+            UnaryOperator<Redtier.Builder> settings)
+            throws IOException {
         redis = RedisProcess.start(directory);
         properties.put("redtier.redis.address", redis.address());
         policies.lines().map(line -> line.split("=", 2)).forEach(pair -> properties.put("redtier." + pair[0], pair[1]));
-        java = builder().build();
+        java = settings.apply(builder()).build();
         Map<String, String> environment = new HashMap<>(Map.of(
                 "REDTIER_API_PORT", "0",
                 "REDTIER_LISTEN_HOST", "127.0.0.1",
@@ -91,7 +102,7 @@ final class ApiWorld implements AutoCloseable {
                 "REDTIER_DRAIN", "0s",
                 "REDTIER_JOB_TOKEN", TOKEN));
         environment.putAll(variables);
-        sidecar = new Sidecar(SidecarConfig.from(environment), builder());
+        sidecar = new Sidecar(SidecarConfig.from(environment), settings.apply(builder()));
         sidecar.start(1, limits);
         patiently()
                 .until(() -> !java.health().clusters().containsValue(false)
@@ -99,7 +110,7 @@ final class ApiWorld implements AutoCloseable {
     }
 
     private Redtier.Builder builder() {
-        return Redtier.builder().declaredPolicies(properties).commandTimeout(Duration.ofSeconds(10));
+        return Redtier.builder().declaredPolicies(properties);
     }
 
     static ConditionFactory patiently() {

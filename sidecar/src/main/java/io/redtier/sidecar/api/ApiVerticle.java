@@ -11,7 +11,6 @@ import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.delivery.Deliveries;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Promise;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
@@ -29,7 +28,8 @@ import java.util.stream.Collectors;
  * next attempt to acquire it.
  */
 public final class ApiVerticle extends AbstractVerticle {
-    private static final int WORKERS = 16;
+    private static final int READ_WORKERS = 8;
+    private static final int WRITE_WORKERS = 16;
     /** Fits a key of 1024 characters in percent-encoded UTF-8, and tags. */
     private static final int MAX_LINE = 16 << 10;
     /** Connections above the limit that stay open long enough to get a problem document. */
@@ -47,7 +47,7 @@ public final class ApiVerticle extends AbstractVerticle {
     private final Capacity calls;
     private final Capacity streams;
     private final List<Route> routes = new ArrayList<>();
-    private WorkerExecutor workers;
+    private Call.Workers workers;
     private HttpServer server;
     private volatile LockLeases lockLeases;
     private int connections;
@@ -65,7 +65,9 @@ public final class ApiVerticle extends AbstractVerticle {
 
     @Override
     public void start(Promise<Void> started) {
-        workers = vertx.createSharedWorkerExecutor("redtier-api", WORKERS);
+        workers = new Call.Workers(
+                vertx.createSharedWorkerExecutor("redtier-api-reads", READ_WORKERS),
+                vertx.createSharedWorkerExecutor("redtier-api", WRITE_WORKERS));
         addRoutes();
         server = vertx.createHttpServer(new HttpServerOptions()
                         .setHttp2ClearTextEnabled(false)
@@ -84,7 +86,7 @@ public final class ApiVerticle extends AbstractVerticle {
         Leases leases = new Leases(vertx, limits.leases());
         RequestBodies bodies = new RequestBodies(limits, shed);
         ByteBudget responses = new ByteBudget(limits.bodyBytes());
-        routes.addAll(new CacheReads(vertx, workers, handles, leases, limits, responses, shed).routes());
+        routes.addAll(new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed).routes());
         routes.addAll(new CacheWrites(handles, leases, bodies).routes());
         Capacity locks = new Capacity(limits.locks(), "locks that are held or awaited", shed);
         lockLeases = new LockLeases(vertx, handles, locks);

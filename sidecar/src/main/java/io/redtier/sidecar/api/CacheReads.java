@@ -132,7 +132,7 @@ final class CacheReads {
         Call call = reading.call();
         ByteBudget.Reservation memory = budget.reserve(call, reading.policy().usualMaxValueSize());
         memory.granted()
-                .compose(granted -> call.blocking(() -> find(reading)))
+                .compose(granted -> call.reading(() -> find(reading)))
                 .onComplete(done -> call.guarded(() -> {
                     if (done.result() != null) {
                         hit(reading, done.result(), true);

@@ -31,14 +31,17 @@ final class Call {
     private final HttpServerRequest request;
     private final Channel channel;
     private final Context context;
-    private final WorkerExecutor workers;
+    private final Workers workers;
     private final List<Runnable> cleanUps = new ArrayList<>(2);
     private final CallTrace trace;
     private Target target;
     private boolean answered;
     private boolean finished;
 
-    Call(HttpServerRequest request, Context context, WorkerExecutor workers, Tracing tracing) {
+    /** Reads have dedicated threads, because writes hold their threads during a switchover. */
+    record Workers(WorkerExecutor reads, WorkerExecutor writes) {}
+
+    Call(HttpServerRequest request, Context context, Workers workers, Tracing tracing) {
         this.request = request;
         this.channel = ((ConnectionBase) request.connection()).channel();
         this.context = context;
@@ -121,8 +124,17 @@ final class Call {
 
     /** Runs a call of the library that waits for Redis on a worker thread. */
     <T> Future<T> blocking(Callable<T> work) {
+        return run(workers.writes(), work);
+    }
+
+    /** As {@link #blocking}, for work that only reads. */
+    <T> Future<T> reading(Callable<T> work) {
+        return run(workers.reads(), work);
+    }
+
+    private <T> Future<T> run(WorkerExecutor executor, Callable<T> work) {
         Promise<T> result = Promise.promise();
-        workers.executeBlocking(() -> trace.call(work), false)
+        executor.executeBlocking(() -> trace.call(work), false)
                 .onComplete(done -> context.runOnContext(now -> result.handle(done)));
         return result.future();
     }

@@ -148,7 +148,7 @@ final class Jobs {
     }
 
     private <T> Future<T> withPayloadMemory(Call call, Callable<T> read) {
-        return responses.reserve(call, MAX_PAYLOAD).granted().compose(granted -> call.blocking(read));
+        return responses.reserve(call, MAX_PAYLOAD).granted().compose(granted -> call.reading(read));
     }
 
     private static JsonObject describe(Queue.Added added) {
