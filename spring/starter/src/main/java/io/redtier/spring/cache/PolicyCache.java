@@ -21,6 +21,8 @@ class PolicyCache implements Cache {
     private final ObjectCache objects;
     private final boolean transactionAware;
 
+    private record Evicted(String cache, Object key) {}
+
     /**
      * @param objects          the cache for the type that the caller declares
      * @param transactionAware whether {@link #put}, {@link #evict} and {@link #clear} wait for the commit
@@ -118,34 +120,47 @@ class PolicyCache implements Cache {
     @Override
     public void put(Object key, Object value) {
         write(objects.preparePut(SpringKeys.of(key), unwrapped(value)), NOTHING);
+        Transactions.cancelEviction(new Evicted(name, key));
     }
 
     @Override
     public ValueWrapper putIfAbsent(Object key, Object value) {
-        return wrapped(objects.putIfAbsent(SpringKeys.of(key), unwrapped(value)));
+        Lookup<Object> existing = objects.putIfAbsent(SpringKeys.of(key), unwrapped(value));
+        if (existing == null) {
+            Transactions.cancelEviction(new Evicted(name, key));
+        }
+        return wrapped(existing);
     }
 
     @Override
     public void evict(Object key) {
-        write(() -> objects.evict(SpringKeys.of(key)), NOTHING);
+        if (transactionAware) {
+            write(() -> objects.evict(SpringKeys.of(key)), NOTHING);
+        } else {
+            evictIfPresent(key);
+        }
     }
 
-    /** Evicts immediately, also in a transaction. False says that it is unknown whether there was an entry. */
+    /** Evicts immediately, and again after a transaction. False says that it is unknown whether there was an entry. */
     @Override
     public boolean evictIfPresent(Object key) {
-        objects.evict(SpringKeys.of(key));
+        Transactions.evictTwice(new Evicted(name, key), () -> objects.evict(SpringKeys.of(key)));
         return false;
     }
 
     @Override
     public void clear() {
-        write(objects::clear, NOTHING);
+        if (transactionAware) {
+            write(objects::clear, NOTHING);
+        } else {
+            invalidate();
+        }
     }
 
-    /** Clears immediately, also in a transaction. False says that it is unknown whether there were entries. */
+    /** Clears immediately, and again after a transaction. False says that it is unknown whether there were entries. */
     @Override
     public boolean invalidate() {
-        objects.clear();
+        Transactions.evictTwice(name, objects::clear);
         return false;
     }
 

@@ -22,6 +22,24 @@ final class Transactions {
     }
 
     /**
+     * Evicts now, so that a transaction reads its own writes, and again when the transaction has ended. Until then, other
+     * callers can cache the old row, and the transaction can cache a row that it rolls back.
+     */
+    static void evictTwice(Object subject, Runnable eviction) {
+        if (AVAILABLE) {
+            RepeatedEvictions.add(subject, eviction);
+        }
+        eviction.run();
+    }
+
+    /** Cancels the second eviction of {@link #evictTwice}, because the transaction has put a newer value. */
+    static void cancelEviction(Object subject) {
+        if (AVAILABLE) {
+            RepeatedEvictions.cancel(subject);
+        }
+    }
+
+    /**
      * Returns whether a method is called in a transaction whose snapshot may be older than the call. Spring knows the isolation
      * level only if the transaction declares it.
      */
