@@ -4,6 +4,8 @@ import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
+import io.quarkus.cache.CacheInvalidate;
+import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -14,6 +16,8 @@ import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.redtier.quarkus.cache.CacheRecorder;
 import io.redtier.quarkus.cache.CachedMethod;
 import io.redtier.quarkus.cache.CachedMethodInterceptor;
+import io.redtier.quarkus.cache.EvictingMethod;
+import io.redtier.quarkus.cache.EvictingMethodInterceptor;
 import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
 import io.redtier.quarkus.cache.InvalidatingMethod;
 import io.redtier.runtime.CacheTags;
@@ -60,6 +64,14 @@ class CacheProcessor {
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
                     .whenAnyMatch(CacheResult.class)
                     .transform(method -> method.add(CachedMethod.class))));
+            beans.produce(new AdditionalBeanBuildItem(EvictingMethod.class, EvictingMethodInterceptor.class));
+            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                    .whenAnyMatch(
+                            CacheInvalidate.class,
+                            CacheInvalidate.List.class,
+                            CacheInvalidateAll.class,
+                            CacheInvalidateAll.List.class)
+                    .transform(method -> method.add(EvictingMethod.class))));
         }
     }
 

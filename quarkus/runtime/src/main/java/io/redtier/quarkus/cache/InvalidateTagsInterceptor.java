@@ -46,9 +46,14 @@ public class InvalidateTagsInterceptor {
             result = call.proceed();
         } catch (Exception | Error failure) {
             // An exception does not imply a rollback: a transaction commits after a checked exception.
-            CompletionStage<?> invalidated = invalidateAfter(failure, tags);
             if (BlockingOperationControl.isBlockingAllowed()) {
-                invalidated.toCompletableFuture().join();
+                try {
+                    invalidateBlocking(tags.apply(null));
+                } catch (RuntimeException later) {
+                    failure.addSuppressed(later);
+                }
+            } else {
+                CompletionStage<?> unused = invalidateAfter(failure, tags);
             }
             throw failure;
         }
@@ -69,8 +74,12 @@ public class InvalidateTagsInterceptor {
                     .copy();
             return invalidated;
         }
-        redtier.invalidateTags(tags.apply(result));
+        invalidateBlocking(tags.apply(result));
         return result;
+    }
+
+    private void invalidateBlocking(List<String> tags) {
+        Transactions.invalidateTwice(() -> redtier.invalidateTags(tags));
     }
 
     /** Invalidates the tags that need no result. The stage never fails, so that the caller gets the method's failure. */

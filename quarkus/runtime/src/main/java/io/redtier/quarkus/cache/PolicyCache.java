@@ -147,7 +147,8 @@ final class PolicyCache extends AbstractCache {
     }
 
     private static Uni<Void> change(Runnable change) {
-        return Workers.call(Executors.callable(change)).replaceWithVoid();
+        return Workers.call(Executors.callable(() -> Transactions.invalidateTwice(change)))
+                .replaceWithVoid();
     }
 
     /** The keys are in Redis, with those of other applications, and nobody reads them all. */
