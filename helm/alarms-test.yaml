@@ -223,6 +223,19 @@ tests:
           - {labels: '{alertname="RedtierWriteBehindDeadLetters", namespace="bad"}', value: 1}
       - {expr: 'count(ALERTS)', eval_time: 60m, exp_samples: []}
 
+  - name: caches that drop invalidations
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_cache_invalidations_dropped_total{namespace="bad", cache="products"}', values: '0x4 70x55'}
+      - {series: 'redtier_cache_invalidations_dropped_total{namespace="good", cache="products"}', values: '0x60'}
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="RedtierCacheInvalidationsDropped", namespace="bad"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 40m, exp_samples: []}
+
   - name: caches that reject loads
     interval: 1m
     input_series:

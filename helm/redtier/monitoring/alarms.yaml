@@ -276,6 +276,14 @@ groups:
           summary: A cache rejects reads to protect its origin
           description: Cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} rejects about {{ $value }} reads per minute, because its instances have reached loadLimit.
           runbook_url: docs/runbooks.md#redtiercacheloadsrejected
+      - alert: RedtierCacheInvalidationsDropped
+        expr: |
+          sum by (namespace, cache) (increase(redtier_cache_invalidations_dropped_total[30m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A cache may serve outdated values
+          description: Cache {{ $labels.cache }} in namespace {{ $labels.namespace }} has dropped invalidations while Redis was unavailable. Purge the cache when Redis is available.
+          runbook_url: docs/runbooks.md#redtiercacheinvalidationsdropped
       - alert: RedtierWriteBehindStalled
         expr: |
           max by (namespace, name, cache) (redtier_policy_write_behind_age_seconds)
