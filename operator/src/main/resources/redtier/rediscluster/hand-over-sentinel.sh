@@ -25,15 +25,46 @@ replication() {
   cli "$POD_IP" 6379 INFO replication | tr -d '\r'
 }
 
-# How many replicas are connected, and whether all have what the primary had at the offset $1: "2 yes"; "?" when it does not say.
-# The link of a standby announces port 0. It cannot be promoted, so it does not count.
+# Reads the output of replication.
+# Prints the number of connected replicas, and those that have not acknowledged the offset $1: "2 10.0.0.7/6379". Prints "?" if
+# the primary does not answer. The link of a standby announces port 0. It cannot be promoted, so it does not count.
 progress() {
-  replication | awk -F '[:,=]' -v offset="$1" '
-    /^slave[0-9]+:.*,port=[1-9].*state=online/ { n++; for (i = 1; i < NF; i++) if ($i == "offset" && $(i + 1) + 0 < offset + 0) late = 1 }
-    END { print NR ? n + 0 " " (late ? "no" : "yes") : "?" }'
+  awk -F '[,=]' -v offset="$1" '
+    /^slave[0-9]+:.*,port=[1-9].*state=online/ {
+      n++
+      for (i = 1; i < NF; i++) if ($i == "offset" && $(i + 1) + 0 < offset + 0) late = late " " $2 "/" $4
+    }
+    END { print NR ? n + 0 " " late : "?" }'
 }
 
+# Whether all replicas in the list $1 have applied $offset. Replicas acknowledge only once a second, so they are queried directly.
+# Offsets are comparable only within the replication history $history.
+have_applied() {
+  for replica in $1; do
+    info=$(reply_seconds=1 cli "${replica%/*}" "${replica#*/}" INFO replication)
+    case $info in *master_link_status:up*"master_replid:$history"*) ;; *) return 1 ;; esac
+    field slave_repl_offset "$info"
+    [ "${value:--1}" -ge "$offset" ] || return 1
+  done
+}
+
+# Prints the primary that $sentinel names: as soon as that is not this node, or else after 0.2 s.
+await_successor() {
+  for _ in 1 2 3 4; do
+    sleep 0.05
+    named=$(named_by "$sentinel")
+    [ "$named" = "$POD_IP" ] || break
+  done
+  echo "$named"
+}
+
+# A long pause makes the sentinels fail over on their own. The successor would lack the writes that this node accepts then.
 resume() {
+  case $(cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | tr '\n' ' ') in
+    *[so]_down,* | *failover_in_progress*) let_clients_go "$1; writes stay paused, because the sentinels are replacing this primary" ;;
+    *" ip $POD_IP "*) ;;
+    *" ip "*) let_clients_go "$1; writes stay paused, because the sentinels have replaced this primary" ;;
+  esac
   log "stays the primary: $1"
   act "$POD_IP" 6379 CLIENT UNPAUSE > /dev/null
   exit 0
@@ -117,15 +148,21 @@ while has_time 12 && knows_unsynchronized "$sentinel"; do sleep 0.5; done
 
 began=$(date +%s)
 [ "$(act "$POD_IP" 6379 CLIENT PAUSE "$pause_millis" WRITE)" = OK ] || resume "it does not say that writes wait"
-offset=$(replication | sed -n 's/^master_repl_offset://p')
-[ -n "$offset" ] || resume "it does not say what it has written"
+state=$(replication)
+field master_replid "$state"
+history=$value
+field master_repl_offset "$state"
+offset=$value
+if [ -z "$offset" ] || [ -z "$history" ]; then resume "it does not say what it has written"; fi
 while :; do
-  case $(progress "$offset") in
+  replicas=$(printf '%s' "$state" | progress "$offset")
+  case $replicas in
     "0 "*) resume "no replica is connected any more" ;;
-    *yes) break ;;
+    *" "*) if have_applied "${replicas#* }"; then break; fi ;;
   esac
   has_time "$catch_up_seconds" || resume "the replicas did not catch up"
-  sleep 0.2
+  sleep 0.05
+  state=$(replication)
 done
 
 log "asks $sentinel to promote a replica"
@@ -136,7 +173,7 @@ case $answer in
 esac
 idle=0
 while has_time "$all_seconds"; do
-  primary=$(named_by "$sentinel")
+  primary=$(await_successor)
   if [ -z "$primary" ]; then primary=$(named_primary); fi
   if [ -n "$primary" ] && [ "$primary" != "$POD_IP" ]; then
     act "$POD_IP" 6379 REPLICAOF "$primary" 6379 > /dev/null
@@ -144,7 +181,7 @@ while has_time "$all_seconds"; do
   fi
   # Promotion disconnects a replica, too, so that alone says nothing.
   if [ -z "$primary" ]; then
-    case $(progress 0) in "0 "*) let_clients_go "neither replicas nor sentinels are left" ;; esac
+    case $(replication | progress 0) in "0 "*) let_clients_go "neither replicas nor sentinels are left" ;; esac
   fi
   case $(cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | tr '\n' ' ') in
     *" failover-state wait_start "* | *" failover-state select_slave "* | *" failover-state send_slaveof_noone "*)
@@ -162,6 +199,5 @@ while has_time "$all_seconds"; do
       if [ "$idle" -ge 5 ]; then resume "$sentinel has given it up"; fi
       ;;
   esac
-  sleep 0.2
 done
 let_clients_go "nobody was promoted in time"

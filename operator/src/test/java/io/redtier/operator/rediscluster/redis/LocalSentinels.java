@@ -1,5 +1,9 @@
 package io.redtier.operator.rediscluster.redis;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
+import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
+import io.redtier.operator.rediscluster.plan.Switchover;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -39,7 +43,7 @@ final class LocalSentinels implements AutoCloseable {
     private String primary = "";
 
     /** Starts the pods; {@link #untilHealthy} forms the RedisCluster. */
-    LocalSentinels(Path directory, RedisCluster cluster) throws IOException {
+    LocalSentinels(Path directory, RedisCluster cluster, String... directives) throws IOException {
         spec = ClusterSpec.topology(cluster);
         boolean secured = ClusterSpec.hasPassword(cluster);
         credentials = new ClusterCredentials(
@@ -49,6 +53,7 @@ final class LocalSentinels implements AutoCloseable {
                 Optional.of(LocalPods.PASSWORD).filter(password -> secured),
                 Optional.of(LocalPods.USERS.internal()).filter(users -> secured));
         pods = new LocalPods(directory, cluster);
+        Files.write(directory.resolve("config/redis.conf"), List.of(directives), StandardOpenOption.APPEND);
         SENTINELS.forEach(pods::start);
         IntStream.range(0, spec.dataPods()).forEach(i -> pods.start("shop-" + i));
     }
@@ -74,6 +79,23 @@ final class LocalSentinels implements AutoCloseable {
 
     void execute(Step step) {
         executor.execute(step, credentials);
+    }
+
+    void switchOver(Switchover step) {
+        new SwitchoverExecutor(connections).execute(step, credentials, successor -> {});
+    }
+
+    void failOver(String sentinel) {
+        try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {
+            jedis.sentinelFailover("shop");
+        }
+    }
+
+    /** Returns the address that a sentinel names as the primary's. */
+    String namedPrimary(String sentinel) {
+        try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {
+            return jedis.sentinelGetMasterAddrByName("shop").get(0);
+        }
     }
 
     /** Queries all pods, as the operator does. */

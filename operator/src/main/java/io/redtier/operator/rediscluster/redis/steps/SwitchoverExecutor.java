@@ -60,12 +60,13 @@ public class SwitchoverExecutor {
      */
     public void execute(Switchover step, ClusterCredentials credentials, Consumer<NodeView> promoted) {
         try (Jedis primary = connections.redis(step.primary().ip(), credentials);
-                SentinelSession sentinel = new SentinelSession(connections, step.sentinel(), credentials)) {
+                SentinelSession sentinel = new SentinelSession(connections, step.sentinel(), credentials);
+ ReplicaCatchUp replicas = new ReplicaCatchUp(connections, step.replicas(), credentials)) {
             NodeIdentity.require(primary, step.primary().pod(), step.primary().uid());
             requireCandidate(sentinel.open(), step, credentials);
             long began = System.nanoTime();
             WriteFence fence = new WriteFence(primary);
-            NodeView successor = replace(step, credentials, primary, sentinel, fence);
+            NodeView successor = replace(step, credentials, primary, sentinel, fence, replicas);
             // At once, so that as little as possible is left to do should the operator die.
             primary.replicaof(successor.ip(), RedisPorts.REDIS);
             try {
@@ -88,10 +89,10 @@ public class SwitchoverExecutor {
             ClusterCredentials credentials,
             Jedis primary,
             SentinelSession sentinel,
-            WriteFence fence) {
+            WriteFence fence, ReplicaCatchUp replicas) {
         try {
             fence.pause(primary);
-            catchUp(primary, step.replicas());
+            catchUp(primary, fence, replicas);
             fence.demandReplicas(primary);
             begin(sentinel, step, credentials);
             return awaitSwitch(primary, sentinel, fence, step);
@@ -152,15 +153,12 @@ public class SwitchoverExecutor {
         }
     }
 
-    private static void catchUp(Jedis primary, List<NodeView> replicas) {
-        Set<String> wanted = replicas.stream().map(NodeView::ip).collect(Collectors.toSet());
-        long offset = NodeIdentity.info(primary).data().offset();
-        String failure = "the replicas did not catch up in " + CATCH_UP.toSeconds() + " s";
-        await(CATCH_UP, failure, () -> InfoReply.parse(primary.info("replication")).replicas().stream()
-                .filter(replica -> replica.online() && replica.offset() >= offset)
-                .map(replica -> replica.address().host())
-                .toList()
-                .containsAll(wanted));
+    private static void catchUp(Jedis primary, WriteFence fence, ReplicaCatchUp replicas) {
+        InfoReply paused = InfoReply.parse(primary.info("replication"));
+        await(CATCH_UP, "the replicas did not catch up in " + CATCH_UP.toSeconds() + " s", () -> {
+            fence.keepPaused(primary);
+            return replicas.haveReached(paused, InfoReply.parse(primary.info("replication")).replicas());
+        });
     }
 
     private static NodeView awaitSwitch(Jedis primary, SentinelSession sentinel, WriteFence fence, Switchover step) {
