@@ -82,7 +82,7 @@ public final class HandleFactory implements AutoCloseable {
 
     private final Map<CacheHandle, PendingWrites<?>> pendingWrites = new ConcurrentHashMap<>();
 
-    private final ScheduledRuns scheduledRuns = new ScheduledRuns(this::lock);
+    private final ScheduledRuns scheduledRuns;
 
     private record CacheHandle(String name, JavaType type) {}
 
@@ -108,6 +108,7 @@ public final class HandleFactory implements AutoCloseable {
         this.cacheJson = WholeJson.keepingOrder(json);
         this.meters = new CompositeMeterRegistry().add(registry).add(own);
         this.time = time;
+        this.scheduledRuns = new ScheduledRuns(this::lock, connections.retryFor());
         this.backgroundTasks = new BackgroundTasks(time);
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
         this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own), meters);

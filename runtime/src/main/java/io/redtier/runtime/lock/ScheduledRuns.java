@@ -1,5 +1,8 @@
 package io.redtier.runtime.lock;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.time.Duration;
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
@@ -25,12 +28,23 @@ public final class ScheduledRuns {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledRuns.class);
     private static final Script CLAIM = Script.load("lock_tick");
 
+    /** Covers a switchover, and most failovers. */
+    private static final Duration MIN_RETRY_WINDOW = Duration.ofSeconds(15);
+
     private final String instance = UUID.randomUUID().toString();
     private final Function<String, LeaseLock> locks;
+    private final Duration retryWindow;
+    private final Map<String, TickRetries> retries = new ConcurrentHashMap<>();
 
     /** @param locks returns the lock of a name */
     public ScheduledRuns(Function<String, LeaseLock> locks) {
+        this(locks, null);
+    }
+
+    /** @param retryFor the library's setting, which may extend the retries of ticks; null if it is not set */
+    public ScheduledRuns(Function<String, LeaseLock> locks, Duration retryFor) {
         this.locks = locks;
+        this.retryWindow = retryFor == null || retryFor.compareTo(MIN_RETRY_WINDOW) < 0 ? MIN_RETRY_WINDOW : retryFor;
     }
 
     /** A run that holds its lock. */
@@ -43,15 +57,23 @@ public final class ScheduledRuns {
     }
 
     /**
-     * Claims a tick, and then waits up to {@code maxWait} for the lock.
+     * Claims a tick, and then waits up to {@code maxWait} for the lock. Retries at the start of an outage, until the next
+     * tick is due.
      *
      * @return empty if this instance skips the tick
-     * @throws RedisUnavailableException if Redis is unavailable
+     * @throws RedisUnavailableException if Redis stays unavailable
      * @throws UnknownPolicyException    if no policy has the lock
      */
     public Optional<Run> begin(String name, String key, Tick tick) {
+        // All attempts have one owner, because Redis may have granted a claim whose reply was lost.
+        String owner = tick.kind() == Tick.Kind.CRON ? UUID.randomUUID().toString() : instance;
+        return retries.computeIfAbsent(name, unused -> new TickRetries(retryWindow))
+                .call(tick.untilNext(), () -> attempt(name, key, tick, owner));
+    }
+
+    private Optional<Run> attempt(String name, String key, Tick tick, String owner) {
         LeaseLock lock = locks.apply(name);
-        if (!claim(lock, key, tick, false)) {
+        if (!claim(lock, key, tick, owner, false)) {
             LOG.debug("the tick {} is skipped, because another instance runs it", tick.id());
             return Optional.empty();
         }
@@ -68,7 +90,7 @@ public final class ScheduledRuns {
         boolean runs = false;
         try {
             // A run that has ended during the wait has begun a new pause.
-            runs = !pauses || claim(lock, key, tick, false);
+            runs = !pauses || claim(lock, key, tick, owner, false);
             return runs ? Optional.of(new HeldRun(lock, key, tick, held)) : Optional.empty();
         } finally {
             if (!runs) {
@@ -77,15 +99,14 @@ public final class ScheduledRuns {
         }
     }
 
-    private boolean claim(LeaseLock lock, String key, Tick tick, boolean replaces) {
+    private boolean claim(LeaseLock lock, String key, Tick tick, String owner, boolean replaces) {
         LockKey location = lock.location(key).lock();
-        String owner = tick.kind() == Tick.Kind.CRON ? UUID.randomUUID().toString() : instance;
         return isOne(location.redis()
                 .eval(
                         CLAIM,
                         List.of(location.key() + ":tick:" + tick.id()),
                         List.of(bytes(owner), bytes(Math.max(1, tick.claimed().toMillis())), bytes(replaces ? 1 : 0)),
-                        Repeat.PATIENT));
+                        replaces ? Repeat.PATIENT : Repeat.SAFE));
     }
 
     private final class HeldRun implements Run {
@@ -110,7 +131,7 @@ public final class ScheduledRuns {
         public void end() {
             try {
                 if (tick.kind() == Tick.Kind.FIXED_DELAY) {
-                    claim(source, key, tick, true);
+                    claim(source, key, tick, instance, true);
                 }
             } catch (RuntimeException e) {
                 LOG.debug("the end of {} was not recorded, so another instance may run it early", tick.id(), e);

@@ -27,7 +27,16 @@ public record Tick(Kind kind, String id, Duration claimed) {
      */
     public static Tick ofCron(String method, Instant now, Instant following) {
         Duration left = following.isAfter(now) ? Duration.between(now, following) : Duration.ZERO;
+        if (following.equals(Instant.EPOCH)) {
+            // The last tick of a schedule also needs time for retries.
+            left = MAX_SKEW;
+        }
         return new Tick(Kind.CRON, method + ":" + following.getEpochSecond(), left.plus(MAX_SKEW));
+    }
+
+    /** Returns the time from this call until the next tick is due. */
+    Duration untilNext() {
+        return kind == Kind.CRON ? claimed.minus(MAX_SKEW) : claimed;
     }
 
     /** Returns a tick of a method that starts once per period. */
