@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 public record Decision(boolean allowed, boolean degraded, List<Limit> limits) {
     private static final Comparator<Limit> TIGHTEST = Comparator.comparing(
                     (Limit limit) -> !limit.policy().rate().allowsNothing())
+            .thenComparing(limit -> !limit.policy().lacksIssuerKeys())
             .thenComparing(Comparator.comparing(Limit::retryAfter).reversed())
             .thenComparing(Limit::remaining)
             .thenComparing(Comparator.comparing(Limit::resetAfter).reversed());

@@ -16,6 +16,9 @@ public final class RateLimitHeaders {
     /** For the characters of one limit, and mostly of two: such a header is written for each answer. */
     private static final int ROOM = 128;
 
+    /** The delay between two attempts to download the keys of an issuer. */
+    static final int KEYS_RETRY_SECONDS = 5;
+
     private RateLimitHeaders() {}
 
     /**
@@ -62,7 +65,9 @@ public final class RateLimitHeaders {
                         headers.put("X-RateLimit-Reset", Long.toString(seconds(limit.resetAfter())));
                     }
                 });
-        if (!decision.allowed() && !isForGood(decision)) {
+        if (lacksIssuerKeys(decision)) {
+            headers.put("Retry-After", Integer.toString(KEYS_RETRY_SECONDS));
+        } else if (!decision.allowed() && !isForGood(decision)) {
             Duration retryAfter = binding.map(Decision.Limit::retryAfter).orElse(Duration.ZERO);
             headers.put("Retry-After", Long.toString(Math.max(1, seconds(retryAfter))));
         }
@@ -78,6 +83,12 @@ public final class RateLimitHeaders {
                 && decision.binding()
                         .filter(limit -> limit.policy().demandsToken())
                         .isPresent();
+    }
+
+    /** Returns whether the request is rejected because this instance cannot verify its token yet. */
+    static boolean lacksIssuerKeys(Decision decision) {
+        return !decision.allowed()
+                && decision.binding().filter(limit -> limit.policy().lacksIssuerKeys()).isPresent();
     }
 
     /** Whether the request would be rejected at any time, so that there is nothing to wait for. */

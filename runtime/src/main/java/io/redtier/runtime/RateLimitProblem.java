@@ -9,7 +9,8 @@ import io.redtier.runtime.document.LimitEntry;
  *
  * @param name              the kind of problem, the end of its {@code type}: {@code rate-limited}, or {@code
  *                          limit-unknown} if Redis could not count and the limit is to refuse then; {@code not-allowed}
- *                          where the limit lets nothing pass; {@code token-required} without a valid token
+ *                          where the limit lets nothing pass; {@code token-required} without a valid token; {@code
+ *                          issuer-keys-unavailable} while the token cannot be verified
  * @param title             the same for every problem of this name
  * @param status            HTTP status
  * @param detail            what is allowed, and when to try again
@@ -21,6 +22,15 @@ public record RateLimitProblem(
 
     /** The problem for a decision that does not allow its request. */
     public static RateLimitProblem of(Decision decision) {
+        if (RateLimitHeaders.lacksIssuerKeys(decision)) {
+            return new RateLimitProblem(
+                    "issuer-keys-unavailable",
+                    "Tokens cannot be verified",
+                    decision.status(),
+                    "the keys of the token's issuer have not been loaded; try again in " + RateLimitHeaders.KEYS_RETRY_SECONDS + " s",
+                    GatewayEntry.plainLimit(decision.binding().orElseThrow().name()),
+                    RateLimitHeaders.KEYS_RETRY_SECONDS);
+        }
         if (RateLimitHeaders.isForGood(decision)) {
             String limit =
                     GatewayEntry.plainLimit(decision.binding().orElseThrow().name());

@@ -288,6 +288,14 @@ public final class Redtier implements AutoCloseable {
     }
 
     /**
+     * Returns whether a readiness probe should fail, because a limit with {@code onInvalidToken: Reject} lacks the keys of an
+     * issuer. The result is true for at most 20 s after the first policy document, and never after it has been false.
+     */
+    public boolean isAwaitingIssuerKeys() {
+        return handles.identities().isAwaitingKeys();
+    }
+
+    /**
      * Stops the queue workers as {@link Workers#close} does, and then all background work and connections. Locks that
      * are still held expire with their leases.
      */

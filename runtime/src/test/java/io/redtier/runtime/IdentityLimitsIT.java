@@ -116,6 +116,19 @@ class IdentityLimitsIT {
     }
 
     @Test
+    void aTokenGets503WhileItsIssuerHasNoKeys() {
+        start(Map.of("user", BY_SUB + REJECTING.replace(jwks(KEY), jwks())));
+
+        Decision decision = redtier.limiter().check(signed("'sub': 'ann'"));
+
+        assertThat(decision.allowed()).isFalse();
+        assertThat(decision.status()).isEqualTo(503);
+        assertThat(RateLimitHeaders.of(decision)).isEqualTo(Map.of("Retry-After", "5"));
+        assertThat(RateLimitProblem.of(decision).name()).isEqualTo("issuer-keys-unavailable");
+        assertThat(redtier.limiter().check(request("")).status()).isEqualTo(401);
+    }
+
+    @Test
     void aPolicyWithANewKeyUrlTakesEffectWithItsKeys(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("policies.json");
         Files.write(file, PolicyDocuments.write(document(Map.of("user", BY_SUB + REJECTING))));

@@ -72,7 +72,7 @@ final class Management implements Handler<HttpServerRequest> {
         switch (request.path()) {
             case "/health/live" -> answer(request, 200, state());
             case "/health/ready" ->
-                answer(request, ending.getAsBoolean() || !started.getAsBoolean() ? 503 : 200, state());
+                answer(request, isReady() ? 200 : 503, state());
             case "/health/quiet" -> awaitQuiet(request);
             case "/metrics" ->
                 request.response()
@@ -84,6 +84,10 @@ final class Management implements Handler<HttpServerRequest> {
                         404,
                         new JsonObject().put("paths", "/health/live, /health/ready, /health/quiet, /metrics"));
         }
+    }
+
+    private boolean isReady() {
+        return !ending.getAsBoolean() && started.getAsBoolean() && !redtier.isAwaitingIssuerKeys();
     }
 
     /**

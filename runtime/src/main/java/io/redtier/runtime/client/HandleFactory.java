@@ -139,6 +139,10 @@ public final class HandleFactory implements AutoCloseable {
         return backgroundTasks.workers;
     }
 
+    public Identities identities() {
+        return identities;
+    }
+
     public RateLimiter limiter() {
         return limiter;
     }

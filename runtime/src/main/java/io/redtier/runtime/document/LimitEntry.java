@@ -143,6 +143,19 @@ public record LimitEntry(
         return jwt != null && rate.allowsNothing() && response.status() == 401;
     }
 
+    /** Returns whether the limit requires a valid token. A limit for anonymous requests never does. */
+    public boolean rejectsInvalidTokens() {
+        return jwt != null
+                && jwt.onInvalidToken() == JwtEntry.OnInvalidToken.Reject
+                && !Boolean.FALSE.equals(when.authenticated());
+    }
+
+    /** Returns whether the limit does nothing but reject requests whose token cannot be verified yet. */
+    @SuppressWarnings("ReferenceEquality") // A policy may declare an equal response.
+    public boolean lacksIssuerKeys() {
+        return response == Response.ISSUER_KEYS_UNAVAILABLE;
+    }
+
     /** Returns whether the limit depends on the token of a request. */
     public boolean usesToken() {
         return when.authenticated() != null || !claimNames().isEmpty();
@@ -361,6 +374,9 @@ public record LimitEntry(
      * @param headers {@link Headers}
      */
     public record Response(int status, Headers headers) {
+        /** The response while this instance has no keys of the token's issuer. */
+        public static final Response ISSUER_KEYS_UNAVAILABLE = new Response(503, Headers.None);
+
         /** Which headers tell the client about its quota. */
         public enum Headers {
             /** {@code RateLimit-Policy} and {@code RateLimit} of draft-ietf-httpapi-ratelimit-headers. */

@@ -35,6 +35,7 @@ public final class Identities implements AutoCloseable {
     private final VerifiedTokens cache = new VerifiedTokens(VerifiedTokens.defaultBytes());
     private final AtomicReferenceArray<Counter> counters = new AtomicReferenceArray<>(TokenResult.values().length);
 
+    private final KeyReadiness readiness = new KeyReadiness();
     private volatile Verifiers current = Verifiers.NONE;
     /** For requests that were in progress when the document changed. */
     private volatile Verifiers previous = Verifiers.NONE;
@@ -70,6 +71,7 @@ public final class Identities implements AutoCloseable {
             Gauge.builder("redtier.limit.tokens.cached", cache, VerifiedTokens::size)
                     .register(meters);
         }
+        readiness.documentLoaded(System.nanoTime());
         previous = current;
         current = next;
         previous.remote().forEach((download, keys) -> {
@@ -113,6 +115,12 @@ public final class Identities implements AutoCloseable {
         Map<String, String> errors = new TreeMap<>();
         current.byLimit().values().forEach(shared -> shared.verifier().addErrors(errors));
         return errors;
+    }
+
+    /** Returns whether a new instance should not be ready yet, because it would reject valid tokens. */
+    public boolean isAwaitingKeys() {
+        update();
+        return readiness.isWaiting(current.lacksRequiredKeys(), System.nanoTime());
     }
 
     /** Returns the lookup for one request. */

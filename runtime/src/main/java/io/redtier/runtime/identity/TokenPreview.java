@@ -41,6 +41,10 @@ public record TokenPreview(Identity identity, String description) {
             JsonWebSignature signature = new JsonWebSignature();
             signature.setCompactSerialization(token);
             Claims claims = Claims.parse(signature.getUnverifiedPayloadBytes());
+            if (limit.jwt().issuers().stream()
+                    .anyMatch(issuer -> issuer.issuer().equals(claims.issuer()) && issuer.jwks() != null)) {
+                return new TokenPreview(Identity.unverified(TokenResult.KEYS_UNAVAILABLE), KeySource.NO_KEYS);
+            }
             return new TokenPreview(
                     new Identity(TokenResult.VALID, claims.issuer(), claims.select(limit.claimNames())),
                     "the token is valid if its signature is; only instances check signatures against jwksUrl");

@@ -34,6 +34,15 @@ final class TokenVerifier {
         this.claimNames = claimNames;
     }
 
+    /** Returns whether any issuer has no keys. */
+    boolean lacksKeys() {
+        return issuers.values().stream().anyMatch(issuer -> isEmpty(issuer.source().keys()));
+    }
+
+    private static boolean isEmpty(PublicKeys keys) {
+        return keys == null || keys.byText().isEmpty();
+    }
+
     /** Adds the reason for each issuer whose keys could not be loaded. */
     void addErrors(Map<String, String> errors) {
         issuers.forEach((name, issuer) -> issuer.source().error().ifPresent(error -> errors.put(name, error)));
@@ -87,7 +96,7 @@ final class TokenVerifier {
     private Verification checkSignature(JsonWebSignature signature, Claims claims, TrustedIssuer issuer)
             throws JoseException {
         PublicKeys keys = issuer.source().keys();
-        if (keys == null) {
+        if (isEmpty(keys)) {
             return Verification.failed(TokenResult.KEYS_UNAVAILABLE);
         }
         List<Map.Entry<String, PublicJsonWebKey>> candidates = keys.candidates(

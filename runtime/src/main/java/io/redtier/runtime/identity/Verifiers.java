@@ -1,5 +1,6 @@
 package io.redtier.runtime.identity;
 
+import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.JwtEntry.Issuer;
 import io.redtier.runtime.document.PolicyDocument;
@@ -60,6 +61,16 @@ record Verifiers(PolicyDocument document, Map<String, Shared> byLimit, Map<KeyDo
             }
         });
         return new Verifiers(next, limits, sources);
+    }
+
+    /** Returns whether an enforced limit requires tokens, and has an issuer without keys. */
+    boolean lacksRequiredKeys() {
+        return byLimit.entrySet().stream().anyMatch(entry -> {
+            LimitEntry limit = document.limits().get(entry.getKey());
+            return limit.mode() == LimitEntry.Mode.Enforce
+                    && limit.rejectsInvalidTokens()
+                    && entry.getValue().verifier().lacksKeys();
+        });
     }
 
     private Shared shared(JwtEntry settings, Set<String> names, Map<KeyDownload, RemoteKeys> sources) {

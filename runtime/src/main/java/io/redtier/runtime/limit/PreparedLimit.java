@@ -1,5 +1,6 @@
 package io.redtier.runtime.limit;
 
+import io.redtier.runtime.identity.TokenResult;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
@@ -38,6 +39,9 @@ final class PreparedLimit {
     /** Null unless the limit rejects requests without a valid token. */
     private final PreparedLimit tokenRejection;
 
+    /** Replaces {@link #tokenRejection} while the token's issuer has no keys. */
+    private final PreparedLimit missingKeysRejection;
+
     private final long batchUseNanos;
     private final byte[] argument;
     private final List<byte[]> countArguments;
@@ -73,9 +77,12 @@ final class PreparedLimit {
                 ? new PlanRates(
                         policy, rate -> new PreparedLimit(name, policy.withOnlyRate(rate), paths, periods, HAS_PLANS))
                 : null;
-        this.tokenRejection = further == null && TokenRequirement.isRequired(policy)
-                ? new PreparedLimit(name, TokenRequirement.rejection(policy))
+        this.tokenRejection = further == null && policy.rejectsInvalidTokens()
+                ? new PreparedLimit(name, TokenRequirement.rejection(policy, TokenRequirement.UNAUTHORIZED))
                 : null;
+        this.missingKeysRejection = tokenRejection == null
+                ? null
+                : new PreparedLimit(name, TokenRequirement.rejection(policy, LimitEntry.Response.ISSUER_KEYS_UNAVAILABLE));
     }
 
     String name() {
@@ -91,8 +98,8 @@ final class PreparedLimit {
     }
 
     /** Returns the call that rejects a request for its token. */
-    LimitCall rejectToken(String subject) {
-        return new LimitCall(tokenRejection, subject, 1);
+    LimitCall rejectToken(String subject, TokenResult result) {
+        return new LimitCall(result == TokenResult.KEYS_UNAVAILABLE ? missingKeysRejection : tokenRejection, subject, 1);
     }
 
     /** Returns the call that counts a request to which this limit applies. */

@@ -34,7 +34,7 @@ final class RequestMatcher {
                 return null;
             }
             if (TokenRequirement.rejects(limit.policy(), identity)) {
-                calls.add(limit.rejectToken(LimitKey.anonymous(request)));
+                calls.add(limit.rejectToken(LimitKey.anonymous(request), identity.result()));
             } else if (LimitKey.matches(limit.policy().when(), identity)) {
                 if (path.isAmbiguous() && !limit.paths().isEmpty()) {
                     subjects(limit, request, path, identity)

@@ -10,20 +10,13 @@ import java.util.List;
 
 /** Implements {@code onInvalidToken: Reject}. Pure functions. */
 final class TokenRequirement {
-    private static final int UNAUTHORIZED = 401;
+    static final Response UNAUTHORIZED = new Response(401, Response.Headers.None);
 
     private TokenRequirement() {}
 
-    /** Returns whether a limit requires a token. A limit for anonymous requests never does. */
-    static boolean isRequired(LimitEntry limit) {
-        return limit.jwt() != null
-                && limit.jwt().onInvalidToken() == JwtEntry.OnInvalidToken.Reject
-                && !Boolean.FALSE.equals(limit.when().authenticated());
-    }
-
     /** Returns whether a limit rejects a request because of its token. */
     static boolean rejects(LimitEntry limit, Identity identity) {
-        return isRequired(limit)
+        return limit.rejectsInvalidTokens()
                 && (!identity.isVerified() || LimitKey.matches(limit.when(), identity) && lacksClaim(limit, identity));
     }
 
@@ -41,14 +34,14 @@ final class TokenRequirement {
      * Returns the limit that takes the place of {@code limit} for such a request. It allows nothing, so shadow mode,
      * metrics and top keys treat the rejection like any other.
      */
-    static LimitEntry rejection(LimitEntry limit) {
+    static LimitEntry rejection(LimitEntry limit, Response response) {
         LimitEntry.Rate nothing = new LimitEntry.Rate(0, Duration.ofSeconds(1), null);
         List<KeyPart> key = List.of(new KeyPart(KeyPart.Source.ClientIp, null));
         return LimitEntry.builder(limit.cluster(), limit.keyPrefix(), LimitEntry.Algorithm.FixedWindow, nothing, key)
                 .policy(limit.policy())
                 .mode(limit.mode())
                 .when(new LimitEntry.When(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false))
-                .response(new Response(UNAUTHORIZED, Response.Headers.None))
+                .response(response)
                 .onRedisFailure(limit.onRedisFailure())
                 .jwt(limit.jwt())
                 .build();

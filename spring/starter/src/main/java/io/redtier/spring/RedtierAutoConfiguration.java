@@ -34,6 +34,11 @@ public class RedtierAutoConfiguration {
     }
 
     @Bean
+    IssuerKeysReadiness redtierIssuerKeysReadiness() {
+        return new IssuerKeysReadiness();
+    }
+
+    @Bean
     WorkerLifecycle redtierWorkerLifecycle(ApplicationContext context) {
         return new WorkerLifecycle(context);
     }

@@ -1,5 +1,16 @@
 package io.redtier.spring;
 
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.SigningKey;
+import io.redtier.runtime.testing.TokenPolicies;
+import io.redtier.runtime.testing.KeyServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -84,6 +95,29 @@ class LifecycleIT {
         }
 
         assertThat(database.events).containsExactly("written", "closed");
+    }
+
+    @Test
+    void theApplicationIsReadyOnlyWithTheKeysOfItsIssuer(@TempDir Path directory) throws IOException {
+        try (KeyServer issuer = new KeyServer()) {
+            String limit = "'key': [{'from': 'Claim', 'name': 'sub'}], " + TokenPolicies.jwt(issuer, "Reject");
+            Files.write(
+                    directory.resolve("policies.json"),
+                    PolicyDocuments.write(TokenPolicies.document(REDIS.server().address(), Map.of("user", limit))));
+            ApplicationListener<ApplicationEvent> recovery = event -> {
+                if (event instanceof ApplicationStartedEvent) {
+                    issuer.publish(SigningKey.generate("one", "ES256"));
+                }
+            };
+
+            try (ConfigurableApplicationContext app = Applications.builder(REDIS.server())
+                    .properties("redtier.policy-directory=" + directory)
+                    .listeners(recovery)
+                    .run()) {
+                assertThat(app.getBean(Redtier.class).isAwaitingIssuerKeys()).isFalse();
+                assertThat(issuer.requests()).isGreaterThan(1);
+            }
+        }
     }
 
     @Test

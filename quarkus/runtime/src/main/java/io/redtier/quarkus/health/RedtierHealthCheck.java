@@ -11,7 +11,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Which policies are in force, and which Redis answers. Never down: the application does without Redis. */
+/** Reports the policies in effect, and which Redis answers. Down only while a new instance waits for issuer keys. */
 @Readiness
 @Singleton
 public class RedtierHealthCheck implements HealthCheck {
@@ -26,7 +26,7 @@ public class RedtierHealthCheck implements HealthCheck {
     public HealthCheckResponse call() {
         Health health = redtier.health();
         HealthCheckResponseBuilder response =
-                HealthCheckResponse.named("redtier").up().withData("generation", health.generation());
+                HealthCheckResponse.named("redtier").status(!redtier.isAwaitingIssuerKeys()).withData("generation", health.generation());
         health.clusters().forEach(response::withData);
         if (!health.unusableNodes().isEmpty()) {
             response.withData(
