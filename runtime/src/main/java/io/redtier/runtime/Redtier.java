@@ -65,6 +65,7 @@ public final class Redtier implements AutoCloseable {
                 settings.time,
                 settings.limitsInMemory);
         handles.limitNearCaches(settings.nearCacheBytes);
+        handles.workers().shutdownTimeout(settings.workerShutdownTimeout);
         this.policies = handles.policies();
         this.objectCaches = handles.objectCaches(settings.objectCaches, traced.tracing());
         policies.reportUntrustedProxies(settings.untrustedProxies);
@@ -418,6 +419,17 @@ public final class Redtier implements AutoCloseable {
             RedtierSettings.check(
                     connections >= 1 && connections <= 1000, "maxConnections " + connections, "1 to 1000");
             settings.maxConnections = connections;
+            return this;
+        }
+
+        /**
+         * Sets how long closing waits for running jobs before it interrupts them, from 0 to 24 hours. The default is 10 s.
+         * Leave at least 5 s of the pod's termination grace period, so that interrupted jobs can return to their queue.
+         */
+        public Builder workerShutdownTimeout(Duration timeout) {
+            RedtierSettings.check(
+                    !timeout.isNegative() && timeout.compareTo(Duration.ofDays(1)) <= 0, "workerShutdownTimeout " + timeout, "0 to 24 h");
+            settings.workerShutdownTimeout = timeout;
             return this;
         }
 

@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.queue.StreamWorkers;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -42,6 +43,7 @@ final class RedtierSettings {
     Duration retryFor;
 
     Time time = Time.system();
+    Duration workerShutdownTimeout = StreamWorkers.DEFAULT_SHUTDOWN_TIMEOUT;
     String instanceName = hostName();
     boolean sharedRoundTrips = isOn("redtier.sharedRoundTrips", "REDTIER_SHARED_ROUND_TRIPS");
     boolean limitsInMemory = isOn("redtier.limitsInMemory", "REDTIER_LIMITS_IN_MEMORY");

@@ -18,7 +18,7 @@ public interface Workers extends AutoCloseable {
      */
     boolean stop(Duration patience);
 
-    /** Calls {@link #stop} with ten seconds. */
+    /** Calls {@link #stop} with {@link Redtier.Builder#workerShutdownTimeout}, which is ten seconds by default. */
     @Override
     void close();
 }

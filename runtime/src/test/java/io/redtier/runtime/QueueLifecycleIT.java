@@ -67,6 +67,32 @@ class QueueLifecycleIT {
     }
 
     @Test
+    void aJobUsesTheLibraryUntilTheShutdownTimeout() throws InterruptedException {
+        CountDownLatch running = new CountDownLatch(1);
+        List<String> results = new CopyOnWriteArrayList<>();
+        try (Redtier redtier = Instances.patient()
+                .workerShutdownTimeout(Duration.ofMinutes(1))
+                .declaredPolicies(Map.of(
+                        "redtier.redis.address", REDIS.server().address(),
+                        "redtier.queues.mails.visibility-timeout", "1m",
+                        "redtier.locks.outbox.lease", "1m"))
+                .build()) {
+            Instances.awaitConnected(redtier);
+            Queue<String> mails = redtier.queue("mails", String.class);
+            mails.add("ann");
+            mails.work(job -> {
+                running.countDown();
+                // Longer than the default timeout.
+                Thread.sleep(10_500);
+                redtier.asyncLock("outbox").acquire("1").toCompletableFuture().get();
+                results.add(job.payload());
+            });
+            running.await();
+        }
+        assertThat(results).containsExactly("ann");
+    }
+
+    @Test
     void aListenerFollowsItsQueueToAnotherKeyPrefix() {
         List<String> completed = new CopyOnWriteArrayList<>();
         AtomicInteger subscriptions = new AtomicInteger();

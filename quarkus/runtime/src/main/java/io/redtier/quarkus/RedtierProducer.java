@@ -1,5 +1,11 @@
 package io.redtier.quarkus;
 
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import jakarta.interceptor.Interceptor;
+import io.quarkus.runtime.ShutdownEvent;
+import io.redtier.runtime.client.WorkerRegistry;
+import java.time.Duration;
+import java.util.Optional;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.StartupEvent;
@@ -34,11 +40,13 @@ public class RedtierProducer {
             CacheSettings caches,
             PolicyChanges changes,
             Instance<MeterRegistry> meters,
-            Instance<Tracing> tracing) {
+            Instance<Tracing> tracing,
+ @ConfigProperty(name = "redtier.workers.shutdown-timeout") Optional<Duration> shutdownTimeout) {
         Redtier.Builder builder = settings.builder()
                 .onPolicyChange(changes::changed)
                 .objectCaches(settingsOf(caches))
                 .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
+        shutdownTimeout.ifPresent(builder::workerShutdownTimeout);
         if (meters.isResolvable()) {
             builder.meterRegistry(meters.get());
         }
@@ -53,6 +61,12 @@ public class RedtierProducer {
                 caches.signingKey().orElse(null),
                 caches.fallback() == CacheSettings.Fallback.LOCAL ? caches.fallbackTtl() : null,
                 caches.fallbackMaxEntries());
+    }
+
+    /** Waits for running jobs after the application's observers, and before the beans that the jobs use are destroyed. */
+    void stopWorkers(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ShutdownEvent event, Redtier redtier) {
+        // A mock has no registry.
+        Optional.ofNullable(redtier.workerRegistry()).ifPresent(WorkerRegistry::close);
     }
 
     void close(@Disposes Redtier redtier) {

@@ -294,11 +294,12 @@ public final class HandleFactory implements AutoCloseable {
             renewals = time.scheduler("redtier-lock-renewal", RENEWAL_THREADS);
             locks = new LockServices(time, renewals);
             running.add(operations);
-            running.add(workers);
         }
 
         @Override
         public void close() {
+            // Running jobs still use caches, permits and non-blocking calls.
+            workers.close();
             WorkerRegistry.closeAll(running);
             files.shutdownNow();
             holds.shutdownNow();

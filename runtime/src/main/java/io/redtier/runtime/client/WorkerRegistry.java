@@ -1,5 +1,7 @@
 package io.redtier.runtime.client;
 
+import io.redtier.runtime.queue.StreamWorkers;
+import java.time.Duration;
 import io.redtier.runtime.Workers;
 import java.util.AbstractSet;
 import java.util.Collection;
@@ -18,6 +20,7 @@ public final class WorkerRegistry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRegistry.class);
 
     private final Set<AutoCloseable> running = new HashSet<>();
+    private Duration shutdownTimeout = StreamWorkers.DEFAULT_SHUTDOWN_TIMEOUT;
     private boolean keepsJvmAlive;
     private Thread keepAlive;
 
@@ -26,6 +29,11 @@ public final class WorkerRegistry implements AutoCloseable {
     /** Returns the view in which queues and write-behind caches register what they start. */
     Set<AutoCloseable> members() {
         return new Members();
+    }
+
+    /** Sets how long the queue workers that start from now on wait for their jobs when they are closed. */
+    public synchronized void shutdownTimeout(Duration timeout) {
+        shutdownTimeout = timeout;
     }
 
     /** From now on, keeps the JVM from exiting while any queue has workers. */
@@ -99,6 +107,9 @@ public final class WorkerRegistry implements AutoCloseable {
         @Override
         public boolean add(AutoCloseable work) {
             synchronized (WorkerRegistry.this) {
+                if (work instanceof StreamWorkers<?> workers) {
+                    workers.shutdownTimeout(shutdownTimeout);
+                }
                 boolean added = running.add(work);
                 updateKeepAlive();
                 return added;

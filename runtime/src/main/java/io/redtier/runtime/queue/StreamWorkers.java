@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamWorkers<T> implements Workers {
     private static final Logger LOG = LoggerFactory.getLogger(StreamWorkers.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FOR_GIVING_BACK = Duration.ofSeconds(3);
     private static final Duration AFTER_ERROR = Duration.ofMillis(200);
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(10);
@@ -41,6 +41,7 @@ public final class StreamWorkers<T> implements Workers {
     private final WorkSignals signals;
     private final PreviousQueueLocations places;
     private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile Duration shutdownTimeout = DEFAULT_SHUTDOWN_TIMEOUT;
     private boolean troubled;
     private long pauseNanos;
     private long watched = System.nanoTime();
@@ -218,8 +219,13 @@ public final class StreamWorkers<T> implements Workers {
         }
     }
 
+    /** Sets how long {@link #close} waits for running jobs. */
+    public void shutdownTimeout(Duration timeout) {
+        shutdownTimeout = timeout;
+    }
+
     @Override
     public void close() {
-        stop(PATIENCE);
+        stop(shutdownTimeout);
     }
 }

@@ -13,7 +13,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Gives an application the library. */
 @AutoConfiguration
-@EnableConfigurationProperties({RedtierProperties.class, RedtierCacheProperties.class})
+@EnableConfigurationProperties({RedtierProperties.class, RedtierCacheProperties.class, RedtierWorkerProperties.class})
 public class RedtierAutoConfiguration {
 
     @Bean
@@ -22,10 +22,11 @@ public class RedtierAutoConfiguration {
     Redtier redtier(
             RedtierProperties properties,
             RedtierCacheProperties caches,
+ RedtierWorkerProperties workers,
             ConfigurableEnvironment environment,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<RedtierBuilderCustomizer> customizers) {
-        Redtier.Builder builder = Redtier.builder();
+        Redtier.Builder builder = Redtier.builder().workerShutdownTimeout(workers.shutdownTimeout());
         meters.ifAvailable(builder::meterRegistry);
         properties.applyTo(builder);
         builder.objectCaches(caches.settings()).declaredPolicies(PolicyProperties.of(environment));

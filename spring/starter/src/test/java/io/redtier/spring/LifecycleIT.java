@@ -121,6 +121,23 @@ class LifecycleIT {
     }
 
     @Test
+    void theShutdownTimeoutLimitsRunningJobs() throws InterruptedException {
+        CountDownLatch running = new CountDownLatch(1);
+        CountDownLatch finished = new CountDownLatch(1);
+        try (ConfigurableApplicationContext app = start("redtier.workers.shutdown-timeout=0s")) {
+            Queue<String> mail = mail(app.getBean(Redtier.class));
+            mail.work(job -> {
+                running.countDown();
+                Thread.sleep(8000);
+                finished.countDown();
+            });
+            mail.add("hello");
+            assertThat(running.await(30, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(finished.getCount()).as("the job is interrupted").isOne();
+    }
+
+    @Test
     void workersKeepTheJvmAliveUntilTheyAreClosed() {
         await().until(() -> !keepsJvmAlive());
         try (ConfigurableApplicationContext app = start()) {
