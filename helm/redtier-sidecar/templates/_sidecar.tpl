@@ -72,10 +72,11 @@
 {{- end }}
 
 {{/* For the app's container: it ends when no requests come any more, since the sidecar ends after it. Takes the `quietToken`
-     that the container has: a random text, without which other pods could send this one's clients away. */}}
+     that the container has: a random text, without which other pods could send this one's clients away. Running jobs may
+     use all but 5 s of `terminationGracePeriodSeconds`, which is 30 by default if there is a `jobToken`. */}}
 {{- define "redtier-sidecar.preStop" -}}
-{{- $token := "" }}{{ if kindIs "map" . }}{{ $token = .quietToken }}{{ end -}}
-{httpGet: {path: "/health/quiet?longest=15s", port: 15901{{ with $token }}, httpHeaders: [{name: Authorization, value: {{ printf "Bearer %s" . | quote }}}]{{ end }}}}
+{{- $token := "" }}{{ $grace := 0 }}{{ if kindIs "map" . }}{{ $grace = .terminationGracePeriodSeconds | default (ternary 0 30 (empty .jobToken)) }}{{ $token = .quietToken }}{{ end -}}
+{httpGet: {path: "/health/quiet?longest=15s{{ with $grace }}&jobs={{ sub . 5 | max 0 | min 99999 }}s{{ end }}", port: 15901{{ with $token }}, httpHeaders: [{name: Authorization, value: {{ printf "Bearer %s" . | quote }}}]{{ end }}}}
 {{- end }}
 
 {{/* For the env of the app's container, if the sidecar serves the local API. Takes the `jobToken` that the sidecar has. */}}

@@ -28,7 +28,7 @@ spec:
           httpHeaders:
           - name: "Authorization"
             value: "Bearer a-random-text-of-your-own"
-          path: "/health/quiet?longest=15s"
+          path: "/health/quiet?longest=15s&jobs=25s"
           port: 15901
     name: "app"
   initContainers:

@@ -105,7 +105,7 @@ final class Management implements Handler<HttpServerRequest> {
                                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** After {@code longest} in any case, a duration of the query; a minute at most. */
+    /** Waits up to the query's {@code longest}, a minute at most. While jobs are running, waits up to {@code jobs}. */
     private void awaitQuiet(HttpServerRequest request) {
         if (!mayEndThePod(request)) {
             answer(
@@ -119,11 +119,9 @@ final class Management implements Handler<HttpServerRequest> {
                                             + " Bearer with the sidecar's REDTIER_QUIET_TOKEN"));
             return;
         }
-        Duration longest;
-        try {
-            longest = Durations.parse(Objects.requireNonNullElse(request.getParam("longest"), "15s"));
-        } catch (IllegalArgumentException e) {
-            answer(request, 400, new JsonObject().put("longest", e.getMessage()));
+        Duration longest = duration(request, "longest", "15s");
+        Duration forJobs = longest == null ? null : duration(request, "jobs", "0s");
+        if (forJobs == null) {
             return;
         }
         // Who asks is about to end, and clients that keep their connections would never let it be quiet.
@@ -138,11 +136,27 @@ final class Management implements Handler<HttpServerRequest> {
         Vertx vertx = Vertx.currentContext().owner();
         vertx.setPeriodic(STEP.toMillis(), timer -> {
             boolean quiet = inFlightRequests.isQuietSince(began) && work.isIdle();
-            if (quiet || System.nanoTime() - began >= most) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - began);
+            boolean overdue = waited.toNanos() >= most;
+            if (overdue && !work.isIdle() && waited.compareTo(forJobs) < 0) {
+                // Extended in steps, because the app may be restarted in this pod long before the time for jobs is over.
+                inFlightRequests.drainConnections(A_MINUTE);
+                work.appStops(A_MINUTE);
+            } else if (quiet || overdue) {
                 vertx.cancelTimer(timer);
                 answer(request, 200, new JsonObject().put("quiet", quiet));
             }
         });
+    }
+
+    /** Returns a duration of the query. If it is invalid, answers the request and returns null. */
+    private static Duration duration(HttpServerRequest request, String name, String otherwise) {
+        try {
+            return Durations.parse(Objects.requireNonNullElse(request.getParam(name), otherwise));
+        } catch (IllegalArgumentException e) {
+            answer(request, 400, new JsonObject().put(name, e.getMessage()));
+            return null;
+        }
     }
 
     private JsonObject state() {

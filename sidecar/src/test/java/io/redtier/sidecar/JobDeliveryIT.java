@@ -1,5 +1,7 @@
 package io.redtier.sidecar;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static io.redtier.sidecar.ApiWorld.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -212,6 +214,25 @@ class JobDeliveryIT {
                 .isEqualTo("0");
         assertThat(world.call("GET", "queues/once/jobs/late").get("attempts")).isEqualTo("0");
         assertThat(app.received).hasSize(1);
+    }
+
+    @Test
+    void thePreStopHookWaitsLongerForJobsThanForRequests() throws Exception {
+        CountDownLatch finish = new CountDownLatch(1);
+        app.behavior = job -> {
+            finish.await();
+            return new Answer(204, "");
+        };
+        app.listen();
+        add("once", "long", "1");
+        patiently().until(() -> app.received.size() == 1);
+        assertThat(world.management("/health/quiet?longest=0s&jobs=100ms")).contains("false");
+
+        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(finish::countDown);
+        world.management("/health/quiet?longest=0s&jobs=3595s");
+
+        assertThat(finish.getCount()).as("the hook returns after the job").isZero();
+        awaitState("once", "long", "completed");
     }
 
     @Test

@@ -39,7 +39,7 @@ final class LocalApiInjection {
         set(sidecar, JOB_TOKEN, token);
         for (Container app : apps) {
             set(app, JOB_TOKEN, token);
-            SidecarContainer.letServeOn(app, pod.getSpec().getTerminationGracePeriodSeconds());
+            SidecarContainer.letJobsFinish(app, pod.getSpec().getTerminationGracePeriodSeconds());
         }
         // The sidecar gets SIGTERM only after the app, but its hook runs first, also if the app has a hook of its own.
         sidecar.setLifecycle(new LifecycleBuilder()

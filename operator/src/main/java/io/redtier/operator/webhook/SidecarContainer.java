@@ -34,6 +34,14 @@ final class SidecarContainer {
     /** Seconds; the other half of the usual 30 is the app's own. */
     private static final long LONGEST_WAIT = 15;
 
+    private static final long DEFAULT_GRACE_SECONDS = 30;
+
+    /** What jobs leave of the grace period, so that the app can exit and the sidecar can return them to their queues. */
+    private static final long EXIT_SECONDS = 5;
+
+    /** The largest number in a duration. */
+    private static final long MAX_SECONDS = 99_999;
+
     private SidecarContainer() {}
 
     /**
@@ -113,12 +121,22 @@ final class SidecarContainer {
      * @param grace seconds that the pod has to end; null for Kubernetes' 30
      */
     static void letServeOn(Container app, Long grace) {
+        addPreStop(app, grace, "");
+    }
+
+    /** Does the same as {@link #letServeOn}, and lets running jobs use most of the grace period. */
+    static void letJobsFinish(Container app, Long grace) {
+        long seconds = Math.max(0, Objects.requireNonNullElse(grace, DEFAULT_GRACE_SECONDS) - EXIT_SECONDS);
+        addPreStop(app, grace, "&jobs=" + Math.min(seconds, MAX_SECONDS) + "s");
+    }
+
+    private static void addPreStop(Container app, Long grace, String parameters) {
         Lifecycle lifecycle = app.getLifecycle() == null ? new Lifecycle() : app.getLifecycle();
         if (lifecycle.getPreStop() == null) {
-            long longest = Math.min(LONGEST_WAIT, (grace == null ? 2 * LONGEST_WAIT : grace) / 2);
+            long longest = Math.min(LONGEST_WAIT, Objects.requireNonNullElse(grace, DEFAULT_GRACE_SECONDS) / 2);
             lifecycle.setPreStop(new LifecycleHandlerBuilder()
                     .withNewHttpGet()
-                    .withPath(QUIET + "?longest=" + longest + "s")
+                    .withPath(QUIET + "?longest=" + longest + "s" + parameters)
                     .withNewPort(MANAGEMENT)
                     .endHttpGet()
                     .build());

@@ -126,6 +126,14 @@ class InjectionTest {
     }
 
     @Test
+    void jobsMayUseTheGracePeriod() {
+        Container app = new Container();
+        SidecarContainer.letJobsFinish(app, 600L);
+
+        assertThat(app.getLifecycle().getPreStop().getHttpGet().getPath()).endsWith("?longest=15s&jobs=595s");
+    }
+
+    @Test
     void hooksThatAskTheSidecarHaveItsToken() {
         HTTPHeader token = new HTTPHeader("Authorization", "Bearer " + TOKEN);
         String app = "containers: [{name: a, ports: [{name: web, containerPort: 80}]%s}]";
