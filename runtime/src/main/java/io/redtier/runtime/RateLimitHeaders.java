@@ -88,7 +88,9 @@ public final class RateLimitHeaders {
     /** Returns whether the request is rejected because this instance cannot verify its token yet. */
     static boolean lacksIssuerKeys(Decision decision) {
         return !decision.allowed()
-                && decision.binding().filter(limit -> limit.policy().lacksIssuerKeys()).isPresent();
+                && decision.binding()
+                        .filter(limit -> limit.policy().lacksIssuerKeys())
+                        .isPresent();
     }
 
     /** Whether the request would be rejected at any time, so that there is nothing to wait for. */

@@ -27,7 +27,8 @@ public record RateLimitProblem(
                     "issuer-keys-unavailable",
                     "Tokens cannot be verified",
                     decision.status(),
-                    "the keys of the token's issuer have not been loaded; try again in " + RateLimitHeaders.KEYS_RETRY_SECONDS + " s",
+                    "the keys of the token's issuer have not been loaded; try again in "
+                            + RateLimitHeaders.KEYS_RETRY_SECONDS + " s",
                     GatewayEntry.plainLimit(decision.binding().orElseThrow().name()),
                     RateLimitHeaders.KEYS_RETRY_SECONDS);
         }

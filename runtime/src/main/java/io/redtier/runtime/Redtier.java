@@ -428,7 +428,9 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder workerShutdownTimeout(Duration timeout) {
             RedtierSettings.check(
-                    !timeout.isNegative() && timeout.compareTo(Duration.ofDays(1)) <= 0, "workerShutdownTimeout " + timeout, "0 to 24 h");
+                    !timeout.isNegative() && timeout.compareTo(Duration.ofDays(1)) <= 0,
+                    "workerShutdownTimeout " + timeout,
+                    "0 to 24 h");
             settings.workerShutdownTimeout = timeout;
             return this;
         }

@@ -1,6 +1,5 @@
 package io.redtier.runtime;
 
-import io.redtier.runtime.queue.StreamWorkers;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,6 +8,7 @@ import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.objects.ObjectCacheSettings;
+import io.redtier.runtime.queue.StreamWorkers;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.trace.Tracing;
 import java.net.InetAddress;

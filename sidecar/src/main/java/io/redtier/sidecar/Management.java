@@ -71,8 +71,7 @@ final class Management implements Handler<HttpServerRequest> {
     public void handle(HttpServerRequest request) {
         switch (request.path()) {
             case "/health/live" -> answer(request, 200, state());
-            case "/health/ready" ->
-                answer(request, isReady() ? 200 : 503, state());
+            case "/health/ready" -> answer(request, isReady() ? 200 : 503, state());
             case "/health/quiet" -> awaitQuiet(request);
             case "/metrics" ->
                 request.response()
@@ -139,7 +138,8 @@ final class Management implements Handler<HttpServerRequest> {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
             boolean overdue = waited.toNanos() >= most;
             if (overdue && !work.isIdle() && waited.compareTo(forJobs) < 0) {
-                // Extended in steps, because the app may be restarted in this pod long before the time for jobs is over.
+                // Extended in steps, because the app may be restarted in this pod long before the time for jobs is
+                // over.
                 inFlightRequests.drainConnections(A_MINUTE);
                 work.appStops(A_MINUTE);
             } else if (quiet || overdue) {

@@ -31,7 +31,8 @@ class IssuerKeysIT {
     private static final SigningKey KEY = SigningKey.generate("one", "ES256");
     private static final String READY = "/health/ready";
 
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final KeyServer issuer = new KeyServer();
     private final Origin app = new Origin();
 
@@ -53,7 +54,8 @@ class IssuerKeysIT {
         try (Sidecar sidecar = new Sidecar(config, withoutKeys())) {
             sidecar.start();
             assertThat(get(sidecar.managementPort(), READY).statusCode()).isEqualTo(503);
-            assertThat(get(sidecar.managementPort(), "/health/live").statusCode()).isEqualTo(200);
+            assertThat(get(sidecar.managementPort(), "/health/live").statusCode())
+                    .isEqualTo(200);
             HttpResponse<String> rejected = get(sidecar.port(), "/x");
             assertThat(rejected.statusCode()).isEqualTo(503);
             assertThat(rejected.headers().firstValue("Retry-After")).contains("5");
@@ -61,7 +63,8 @@ class IssuerKeysIT {
 
             issuer.publish(KEY);
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> get(sidecar.port(), "/x").statusCode() == 200);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> get(sidecar.port(), "/x").statusCode() == 200);
             assertThat(get(sidecar.managementPort(), READY).statusCode()).isEqualTo(200);
         }
     }
@@ -72,7 +75,8 @@ class IssuerKeysIT {
         try (RateLimitService service = new RateLimitService(config, withoutKeys())) {
             service.start();
             HttpResponse<String> connected = await().atMost(Duration.ofMinutes(1))
-                    .until(() -> get(service.managementPort(), READY), state -> state.body().contains("\"shop/shop\":true"));
+                    .until(() -> get(service.managementPort(), READY), state -> state.body()
+                            .contains("\"shop/shop\":true"));
 
             assertThat(connected.statusCode()).isEqualTo(503);
         }
@@ -81,7 +85,8 @@ class IssuerKeysIT {
     private Redtier.Builder withoutKeys() {
         issuer.respond(500, "unavailable");
         String limit = "'key': [{'from': 'Claim', 'name': 'sub'}], " + TokenPolicies.jwt(issuer, "Reject");
-        return Instances.patient().document(TokenPolicies.document(REDIS.server().address(), Map.of("user", limit)));
+        return Instances.patient()
+                .document(TokenPolicies.document(REDIS.server().address(), Map.of("user", limit)));
     }
 
     private HttpResponse<String> get(int port, String path) throws Exception {

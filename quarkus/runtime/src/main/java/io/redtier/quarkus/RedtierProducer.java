@@ -1,17 +1,13 @@
 package io.redtier.quarkus;
 
-import org.eclipse.microprofile.config.inject.ConfigProperty;
-import jakarta.interceptor.Interceptor;
-import io.quarkus.runtime.ShutdownEvent;
-import io.redtier.runtime.client.WorkerRegistry;
-import java.time.Duration;
-import java.util.Optional;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.DefaultBean;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.quarkus.config.CacheSettings;
 import io.redtier.quarkus.config.PolicyProperties;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.trace.Tracing;
 import jakarta.annotation.Priority;
@@ -20,7 +16,11 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
+import java.time.Duration;
+import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /** Makes the one {@link Redtier} of an application, unless it has one of its own. */
@@ -41,7 +41,7 @@ public class RedtierProducer {
             PolicyChanges changes,
             Instance<MeterRegistry> meters,
             Instance<Tracing> tracing,
- @ConfigProperty(name = "redtier.workers.shutdown-timeout") Optional<Duration> shutdownTimeout) {
+            @ConfigProperty(name = "redtier.workers.shutdown-timeout") Optional<Duration> shutdownTimeout) {
         Redtier.Builder builder = settings.builder()
                 .onPolicyChange(changes::changed)
                 .objectCaches(settingsOf(caches))

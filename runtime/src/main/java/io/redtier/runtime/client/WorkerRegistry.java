@@ -1,8 +1,8 @@
 package io.redtier.runtime.client;
 
+import io.redtier.runtime.Workers;
 import io.redtier.runtime.queue.StreamWorkers;
 import java.time.Duration;
-import io.redtier.runtime.Workers;
 import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.HashSet;

@@ -36,7 +36,8 @@ final class TokenVerifier {
 
     /** Returns whether any issuer has no keys. */
     boolean lacksKeys() {
-        return issuers.values().stream().anyMatch(issuer -> isEmpty(issuer.source().keys()));
+        return issuers.values().stream()
+                .anyMatch(issuer -> isEmpty(issuer.source().keys()));
     }
 
     private static boolean isEmpty(PublicKeys keys) {

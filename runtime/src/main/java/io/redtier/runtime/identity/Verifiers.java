@@ -1,8 +1,8 @@
 package io.redtier.runtime.identity;
 
-import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.JwtEntry.Issuer;
+import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.HashMap;
 import java.util.HashSet;

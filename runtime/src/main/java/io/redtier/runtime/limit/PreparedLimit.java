@@ -1,10 +1,10 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.identity.TokenResult;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.identity.Identity;
+import io.redtier.runtime.identity.TokenResult;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.redis.ScriptMerge;
@@ -82,7 +82,8 @@ final class PreparedLimit {
                 : null;
         this.missingKeysRejection = tokenRejection == null
                 ? null
-                : new PreparedLimit(name, TokenRequirement.rejection(policy, LimitEntry.Response.ISSUER_KEYS_UNAVAILABLE));
+                : new PreparedLimit(
+                        name, TokenRequirement.rejection(policy, LimitEntry.Response.ISSUER_KEYS_UNAVAILABLE));
     }
 
     String name() {
@@ -99,7 +100,8 @@ final class PreparedLimit {
 
     /** Returns the call that rejects a request for its token. */
     LimitCall rejectToken(String subject, TokenResult result) {
-        return new LimitCall(result == TokenResult.KEYS_UNAVAILABLE ? missingKeysRejection : tokenRejection, subject, 1);
+        return new LimitCall(
+                result == TokenResult.KEYS_UNAVAILABLE ? missingKeysRejection : tokenRejection, subject, 1);
     }
 
     /** Returns the call that counts a request to which this limit applies. */

@@ -1,6 +1,5 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Response;

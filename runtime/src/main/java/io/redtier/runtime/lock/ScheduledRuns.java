@@ -1,8 +1,5 @@
 package io.redtier.runtime.lock;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.time.Duration;
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
@@ -12,9 +9,12 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.LockEntry;
-import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.ReplyLoss;
@@ -47,7 +45,8 @@ class ScheduledRunsIT {
     void aClaimWhoseReplyIsLostStaysWithItsInstance() throws Exception {
         try (ReplyLoss proxy = new ReplyLoss(REDIS.server(), ":tick:");
                 Redtier redtier = start(proxy.address(), Duration.ZERO)) {
-            assertThat(runs(redtier, Tick.ofFixedRate("loads-the-scripts", Duration.ofHours(1)))).isTrue();
+            assertThat(runs(redtier, Tick.ofFixedRate("loads-the-scripts", Duration.ofHours(1))))
+                    .isTrue();
             proxy.loseEvery(1);
             CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(() -> runs(redtier, HOURLY));
             await().atMost(Duration.ofMinutes(1)).until(() -> proxy.lost() >= 3 || ran.isDone());

@@ -18,7 +18,9 @@ final class IssuerKeysReadiness implements ApplicationListener<ApplicationReadyE
             return;
         }
         try {
-            for (Redtier redtier : event.getApplicationContext().getBeansOfType(Redtier.class, false, false).values()) {
+            for (Redtier redtier : event.getApplicationContext()
+                    .getBeansOfType(Redtier.class, false, false)
+                    .values()) {
                 while (redtier.isAwaitingIssuerKeys()) {
                     Thread.sleep(POLL_MILLIS);
                 }

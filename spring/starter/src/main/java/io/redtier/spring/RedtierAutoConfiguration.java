@@ -22,7 +22,7 @@ public class RedtierAutoConfiguration {
     Redtier redtier(
             RedtierProperties properties,
             RedtierCacheProperties caches,
- RedtierWorkerProperties workers,
+            RedtierWorkerProperties workers,
             ConfigurableEnvironment environment,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<RedtierBuilderCustomizer> customizers) {

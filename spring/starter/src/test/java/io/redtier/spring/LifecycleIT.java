@@ -1,24 +1,20 @@
 package io.redtier.spring;
 
-import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.testing.SigningKey;
-import io.redtier.runtime.testing.TokenPolicies;
-import io.redtier.runtime.testing.KeyServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Workers;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.KeyServer;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.SigningKey;
+import io.redtier.runtime.testing.TokenPolicies;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +24,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.DependsOn;
 

@@ -1,9 +1,5 @@
 package io.redtier.operator.rediscluster.redis;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
-import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
-import io.redtier.operator.rediscluster.plan.Switchover;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,13 +9,17 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
+import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.redis.steps.SwitchoverExecutor;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sentinel.Planner;
 import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
 import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.redtier.operator.rediscluster.Specs;
-import io.redtier.testredis.Slow;
-import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.rediscluster.sentinel.ClusterView;
-import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import io.redtier.operator.rediscluster.sentinel.ClusterView;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -151,7 +151,15 @@ class SwitchoverPauseIT {
         String primary = cluster.untilHealthy();
         ClusterView view = await("the sentinel would promote both replicas")
                 .atMost(PATIENCE)
-                .until(cluster::observe, seen -> seen.sentinels().get(0).watch().orElseThrow().candidates().size() == 2);
+                .until(
+                        cluster::observe,
+                        seen -> seen.sentinels()
+                                        .get(0)
+                                        .watch()
+                                        .orElseThrow()
+                                        .candidates()
+                                        .size()
+                                == 2);
         step = new Switchover(
                 view.nodes().get(NodeView.ordinalOf(primary)),
                 view.nodes().stream().filter(node -> !node.isPrimary()).toList(),
@@ -185,7 +193,8 @@ class SwitchoverPauseIT {
     }
 
     private void runHook() {
-        assertThat(cluster.pods.run(step.primary().pod(), "hand-over-sentinel.sh")).isZero();
+        assertThat(cluster.pods.run(step.primary().pod(), "hand-over-sentinel.sh"))
+                .isZero();
     }
 
     private static void send(NodeView node, String command, String... arguments) {

@@ -25,7 +25,8 @@ class WorkerShutdownIT {
             .overrideConfigKey("redtier.queues.mail.workers", "1")
             .overrideConfigKey("redtier.workers.shutdown-timeout", "100ms")
             .setLogRecordPredicate(line -> "database".equals(line.getLoggerName()))
-            .assertLogRecords(lines -> assertThat(lines).extracting(LogRecord::getMessage).containsExactly("interrupted", "closed"));
+            .assertLogRecords(lines ->
+                    assertThat(lines).extracting(LogRecord::getMessage).containsExactly("interrupted", "closed"));
 
     /** A bean that jobs use. */
     @ApplicationScoped

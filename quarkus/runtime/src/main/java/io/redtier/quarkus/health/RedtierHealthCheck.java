@@ -25,8 +25,9 @@ public class RedtierHealthCheck implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         Health health = redtier.health();
-        HealthCheckResponseBuilder response =
-                HealthCheckResponse.named("redtier").status(!redtier.isAwaitingIssuerKeys()).withData("generation", health.generation());
+        HealthCheckResponseBuilder response = HealthCheckResponse.named("redtier")
+                .status(!redtier.isAwaitingIssuerKeys())
+                .withData("generation", health.generation());
         health.clusters().forEach(response::withData);
         if (!health.unusableNodes().isEmpty()) {
             response.withData(

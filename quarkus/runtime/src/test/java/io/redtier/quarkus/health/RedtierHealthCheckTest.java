@@ -30,7 +30,9 @@ class RedtierHealthCheckTest {
     private static Status status(String mode, String onInvalidToken) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String document = WITHOUT_KEYS.formatted(silent.getLocalPort(), mode, onInvalidToken);
-            try (Redtier redtier = Redtier.builder().document(PolicyDocuments.read(document.getBytes(UTF_8))).build()) {
+            try (Redtier redtier = Redtier.builder()
+                    .document(PolicyDocuments.read(document.getBytes(UTF_8)))
+                    .build()) {
                 return new RedtierHealthCheck(redtier).call().getStatus();
             }
         }

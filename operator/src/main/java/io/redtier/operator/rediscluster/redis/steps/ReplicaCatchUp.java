@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
-import io.redtier.runtime.protocol.InfoReply;
-import io.redtier.operator.rediscluster.redis.NodeIdentity;
-import io.redtier.operator.rediscluster.redis.Connections;
-import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.redis.ClusterCredentials;
+import io.redtier.operator.rediscluster.redis.Connections;
+import io.redtier.operator.rediscluster.redis.NodeIdentity;
+import io.redtier.runtime.protocol.InfoReply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -61,7 +61,7 @@ public class SwitchoverExecutor {
     public void execute(Switchover step, ClusterCredentials credentials, Consumer<NodeView> promoted) {
         try (Jedis primary = connections.redis(step.primary().ip(), credentials);
                 SentinelSession sentinel = new SentinelSession(connections, step.sentinel(), credentials);
- ReplicaCatchUp replicas = new ReplicaCatchUp(connections, step.replicas(), credentials)) {
+                ReplicaCatchUp replicas = new ReplicaCatchUp(connections, step.replicas(), credentials)) {
             NodeIdentity.require(primary, step.primary().pod(), step.primary().uid());
             requireCandidate(sentinel.open(), step, credentials);
             long began = System.nanoTime();
@@ -89,7 +89,8 @@ public class SwitchoverExecutor {
             ClusterCredentials credentials,
             Jedis primary,
             SentinelSession sentinel,
-            WriteFence fence, ReplicaCatchUp replicas) {
+            WriteFence fence,
+            ReplicaCatchUp replicas) {
         try {
             fence.pause(primary);
             catchUp(primary, fence, replicas);
@@ -157,7 +158,8 @@ public class SwitchoverExecutor {
         InfoReply paused = InfoReply.parse(primary.info("replication"));
         await(CATCH_UP, "the replicas did not catch up in " + CATCH_UP.toSeconds() + " s", () -> {
             fence.keepPaused(primary);
-            return replicas.haveReached(paused, InfoReply.parse(primary.info("replication")).replicas());
+            return replicas.haveReached(
+                    paused, InfoReply.parse(primary.info("replication")).replicas());
         });
     }
 
