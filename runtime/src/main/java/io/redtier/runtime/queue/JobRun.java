@@ -4,7 +4,6 @@ import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.JobReturnedException;
-import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.queue.JobErrors.Stop;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
@@ -12,7 +11,6 @@ import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,19 +31,15 @@ final class JobRun<T> {
     private final JobReservation origin;
     private final Site site;
     private final Claimed claimed;
+    private final JobLease lease;
     private long started;
     private long handlerNanos;
     /** Null if the handler has succeeded. */
     private Throwable error;
 
-    private volatile long deadline;
     private volatile int progress;
     private volatile String resultJson;
-    /** The last sign of life, if Redis has not recorded it. */
-    private final AtomicReference<Extension> unsent = new AtomicReference<>();
 
-    /** @param percent null if the handler has reported no progress with it */
-    private record Extension(Integer percent) {}
     /** Guarded by this: what interrupts the handler while it runs, and why it was interrupted. */
     private Runnable interrupter;
 
@@ -58,7 +52,7 @@ final class JobRun<T> {
         this.site = site;
         this.claimed = claimed;
         this.origin = origin;
-        prolong(before);
+        this.lease = new JobLease(site, claimed, before, () -> event(JobEvent.Type.Progress));
     }
 
     long bytes() {
@@ -203,7 +197,7 @@ final class JobRun<T> {
             } catch (RuntimeException | Error e) {
                 long now = System.nanoTime();
                 refusals = site.store().redis().current().isReachable() ? refusals + 1 : 0;
-                boolean refused = refusals > MAX_REFUSALS && now - deadline >= 0;
+                boolean refused = refusals > MAX_REFUSALS && lease.hasExpired();
                 if (abandoned || refused || now - end >= 0 || !Sleep.forMillis(PAUSE_MILLIS)) {
                     LOG.warn(
                             "the result of job {} of queue \"{}\" could not be recorded in Redis: {}",
@@ -221,37 +215,8 @@ final class JobRun<T> {
         return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, null, result));
     }
 
-    boolean hasUnsentExtension() {
-        return unsent.get() != null;
-    }
-
-    /** Tries once to send a sign of life that Redis has not recorded. */
-    void retryExtension() {
-        Extension extension = unsent.get();
-        try {
-            if (extension != null) {
-                send(extension, Duration.ZERO);
-                unsent.compareAndSet(extension, null);
-            }
-        } catch (RedisUnavailableException e) {
-            LOG.debug("job {} of queue \"{}\" could not be extended yet", claimed.id(), work.queue(), e);
-        }
-    }
-
-    /** Returns false if another worker has the job. */
-    private boolean send(Extension extension, Duration maxWait) {
-        long before = System.nanoTime();
-        Duration timeout = site.policy().visibilityTimeout();
-        boolean held =
-                site.store().extend(claimed, timeout, extension.percent(), event(JobEvent.Type.Progress), maxWait);
-        if (held) {
-            prolong(before);
-        }
-        return held;
-    }
-
-    private void prolong(long since) {
-        deadline = since + site.policy().visibilityTimeout().toNanos();
+    JobLease lease() {
+        return lease;
     }
 
     /** To be called about once a second while the job runs: it ends where it was claimed. */
@@ -260,14 +225,14 @@ final class JobRun<T> {
     }
 
     void interruptIfSilent() {
-        if (System.nanoTime() - deadline >= 0 && !work.isAsync()) {
+        if (lease.hasExpired() && !work.isAsync()) {
             interrupt(Stop.SILENT);
         }
     }
 
     /** Returns the job of a silent handler while its workers stop; false if the handler is not silent. */
     boolean interruptForStopIfSilent() {
-        boolean silent = System.nanoTime() - deadline >= 0;
+        boolean silent = lease.hasExpired();
         if (silent) {
             interruptForStop();
         }
@@ -345,18 +310,8 @@ final class JobRun<T> {
         }
 
         private void extend(Integer percent) {
-            Extension earlier = unsent.getAndSet(null);
-            Extension extension = percent == null && earlier != null ? earlier : new Extension(percent);
-            try {
-                // The other half of the lease is left to the handler.
-                if (!send(extension, Duration.ofNanos((deadline - System.nanoTime()) / 2))) {
-                    throw new JobLostException(work.queue(), claimed.id());
-                }
-            } catch (RedisUnavailableException e) {
-                if (System.nanoTime() - deadline >= 0) {
-                    throw e;
-                }
-                unsent.set(extension);
+            if (!lease.extend(percent)) {
+                throw new JobLostException(work.queue(), claimed.id());
             }
         }
     }

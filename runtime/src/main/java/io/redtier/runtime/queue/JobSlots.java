@@ -113,13 +113,13 @@ final class JobSlots<T> {
     }
 
     private void retryExtensions() {
-        if (abandoned || busy.stream().noneMatch(JobRun::hasUnsentExtension) || extending.getAndSet(true)) {
+        if (abandoned || busy.stream().noneMatch(run -> run.lease().hasUnsent()) || extending.getAndSet(true)) {
             return;
         }
         try {
             executor.execute(() -> {
                 try {
-                    busy.forEach(JobRun::retryExtension);
+                    busy.forEach(run -> run.lease().retryUnsent());
                 } finally {
                     extending.set(false);
                 }
