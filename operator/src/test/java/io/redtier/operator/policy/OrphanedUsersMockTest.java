@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
@@ -72,6 +74,11 @@ class OrphanedUsersMockTest {
         String password = secrets("users-move").binding("users-move.redis.password");
         report("users-move", document.generation());
 
+        Resource<Pod> pod = world.client().resource(Serialization.unmarshal("""
+                metadata: {namespace: users-move, name: catalog-0, labels: {app: x}}
+                spec: {containers: [{name: app, image: none}]}
+                """, Pod.class));
+        pod.create();
         objects.cachePolicy("users-move", "catalog", "{name: second}", "move:", PRODUCTS);
         world.eventually(
                 "the second is in the document",
@@ -80,6 +87,9 @@ class OrphanedUsersMockTest {
                         UserSecret.leave(secrets("users-move").ofUser()))
                 .isPresent());
         assertThat(secrets("users-move").binding("users-move.redis.password")).isEqualTo(password);
+        assertThat(pod.get().getMetadata().getAnnotations())
+                .as("the kubelet mounts the new credentials immediately")
+                .containsKey("redtier.io/policies-refreshed-at");
 
         report("users-move", world.document("users-move").generation());
         world.eventually("the user and the password are gone", () -> {

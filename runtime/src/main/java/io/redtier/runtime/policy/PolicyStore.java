@@ -51,6 +51,7 @@ public final class PolicyStore implements AutoCloseable {
     private final Taps taps;
     private final Recordings recordings;
     private final SigningKey signingKey;
+    private final AwaitedCredentials credentials;
     private final Precedence precedence = new Precedence();
     private final PreviousLockLocations previousLockLocations = new PreviousLockLocations();
     /** Retired connections, on which work may still have to end. */
@@ -71,6 +72,7 @@ public final class PolicyStore implements AutoCloseable {
         this.taps = new Taps(counts::totalHits);
         this.recordings = new Recordings(instance, instanceName, taps);
         this.signingKey = new SigningKey(settings.bindingDirectory());
+        this.credentials = new AwaitedCredentials(settings.bindingDirectory(), AwaitedCredentials.MAX_WAIT);
         meters.gauge("redtier.document.generation", this, PolicyStore::generation);
     }
 
@@ -201,6 +203,11 @@ public final class PolicyStore implements AutoCloseable {
 
     private void offer(
             String source, PolicyDocument document, boolean genuine, boolean hasKey, BooleanSupplier current) {
+        credentials.whenMounted(active.document(), document, () -> apply(source, document, genuine, hasKey, current));
+    }
+
+    private void apply(
+            String source, PolicyDocument document, boolean genuine, boolean hasKey, BooleanSupplier current) {
         if (active.document() == null || document.generation() > generation()) {
             preparation.accept(document);
         }
@@ -324,6 +331,7 @@ public final class PolicyStore implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
+        credentials.close();
         recordings.close();
         feeds.values().forEach(PolicyFeed::leave);
         feeds.values().forEach(PolicyFeed::close);

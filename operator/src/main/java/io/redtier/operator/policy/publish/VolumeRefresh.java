@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.policy.watch.ReadyPods;
 import io.redtier.runtime.document.Workload;
@@ -12,12 +13,13 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
  * Makes kubelets refresh the volumes of one workload's pods immediately, by changing an annotation of each pod. This
- * delivers a policy document and credentials when the instances' Redis accepts no writes. Not thread-safe: the workload's
- * lock guards it.
+ * delivers a policy document and credentials when the instances' Redis accepts no writes, or the document names a
+ * new Redis. Not thread-safe: the workload's lock guards it.
  */
 final class VolumeRefresh {
 
@@ -30,6 +32,7 @@ final class VolumeRefresh {
     private static final int MOST_FAILED_ROUNDS = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
+    private Set<ClusterId> postponed = Set.of();
     private int roundsLeft;
     private int failedRounds;
     private Instant due = Instant.MIN;
@@ -40,6 +43,17 @@ final class VolumeRefresh {
         due = Instant.MIN;
     }
 
+    /** @param connected the Redis servers from which instances would get the document before the new credentials */
+    void requestForCredentials(Set<ClusterId> connected) {
+        request();
+        postponed = Set.copyOf(connected);
+    }
+
+    /** Returns where the document is written only after the refresh. Versions before 1.2.0 do not wait for credentials. */
+    Set<ClusterId> postponed() {
+        return postponed;
+    }
+
     /** Annotates the pods if a round is due, and returns the time until the next round. */
     Optional<Duration> advance(Workload workload, ReadyPods pods, Instant now) {
         if (roundsLeft > 0 && !now.isBefore(due)) {
@@ -47,6 +61,9 @@ final class VolumeRefresh {
                 roundsLeft--;
             }
             due = now.plus(INTERVAL);
+        }
+        if (roundsLeft == 0) {
+            postponed = Set.of();
         }
         return roundsLeft > 0 ? Optional.of(Duration.between(now, due)) : Optional.empty();
     }
