@@ -4,18 +4,25 @@ import static io.redtier.operator.policy.RouteObjects.ingressRef;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.crds.policy.RouteStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.policy.watch.ServiceObjects;
+import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
+import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +56,7 @@ class RateLimitServiceMockTest {
     }
 
     @Test
-    void policiesShareOneServiceThatGoesWithTheLastOfThem() {
+    void policiesShareOneServiceThatOutlivesThem() {
         RouteObjects shop = namespace("edge-shared");
         shop.ingress("a", "a.example");
         shop.ingress("b", "b.example");
@@ -83,18 +90,57 @@ class RateLimitServiceMockTest {
                 () -> assertThat(shop.object(Service.class).get()).isNotNull());
 
         shop.policy("first").delete();
+        shop.document(published -> assertThat(published.limits()).containsOnlyKeys("second/per-ip"));
+        world.event("edge-shared", "first", "WorkloadPolicyRemoved", "RateLimitService");
+        assertThat(callers(shop))
+                .as("the gateway of a deleted policy still gets answers")
+                .containsOnly("first", "second");
+        world.edit(
+                shop.object(NetworkPolicy.class),
+                policy -> policy.getMetadata().getAnnotations().remove("redtier.io/gateways"));
         world.eventually("one gateway may call", () -> assertThat(callers(shop)).containsOnly("second"));
         assertThat(world.writes("edge-shared/services"))
                 .as("an unchanged object is not written")
                 .hasSizeLessThan(6);
 
         world.restartOperator(() -> shop.policy("second").delete());
-        world.eventually("only the Service is left", () -> assertThat(ServiceObjects.KINDS)
-                .filteredOn(kind -> shop.object(kind).get() != null)
-                .containsExactly(Service.class));
+        shop.document(published -> assertThat(published.limits()).isEmpty());
+        assertThat(ServiceObjects.KINDS).allMatch(kind -> shop.object(kind).get() != null);
         assertThat(shop.object(Service.class).get().getMetadata().getOwnerReferences())
                 .as("Istio denies all requests if the garbage collector deletes the Service")
                 .isEmpty();
+    }
+
+    @Test
+    void theServiceAllowsAllRequestsAfterTheLastPolicyUntilItIsDeleted() {
+        RouteObjects shop = namespace("edge-idle");
+        Workload workload = RateLimitService.workload("edge-idle");
+        Resource<ConfigMap> document =
+                world.client().configMaps().inNamespace("edge-idle").withName(PublishedNames.configMap(workload));
+        Resource<Secret> binding =
+                world.client().secrets().inNamespace("edge-idle").withName(PublishedNames.bindingSecret(workload));
+        shop.ingress("a", "a.example");
+        shop.policy("edge", ingressRef("a"), PROXY);
+        shop.condition("edge", "Accepted", "Accepted");
+
+        shop.policy("edge").delete();
+
+        shop.document(published -> assertThat(published.limits()).isEmpty());
+        assertThat(shop.object(Deployment.class).get()).isNotNull();
+        world.eventually("new pods can start, without limits or credentials", () -> {
+            assertThat(document.get().getData().get("policies.json")).doesNotContain("per-ip", "edge-idle/redis");
+            assertThat(binding.get().getData()).containsOnlyKeys(DocumentSignature.KEY_ENTRY);
+        });
+        world.restartOperator();
+        assertThat(callers(shop)).containsOnly("edge");
+
+        shop.object(Service.class).delete();
+
+        world.eventually("all objects are deleted", () -> {
+            assertThat(ServiceObjects.KINDS).allMatch(kind -> shop.object(kind).get() == null);
+            assertThat(document.get()).isNull();
+            assertThat(binding.get()).isNull();
+        });
     }
 
     private static List<String> callers(RouteObjects objects) {
@@ -315,9 +361,8 @@ class RateLimitServiceMockTest {
         assertThat(callers(shop)).containsExactly("edge");
 
         shop.policy("edge").delete();
-        world.eventually(
-                "the service is gone",
-                () -> assertThat(shop.object(Deployment.class).get()).isNull());
+        world.event("edge-guest", "edge", "WorkloadPolicyRemoved", "kubectl delete service");
+        assertThat(shop.object(Deployment.class).get()).isNotNull();
     }
 
     @Test

@@ -88,12 +88,14 @@ public final class Bindings {
      */
     void withdraw(Workload workload, WorkloadUsers users, DocumentSigner signer) {
         Secret before = secret(workload);
-        if (before == null) {
+        // New pods of a rate limit service cannot start without the Secret.
+        boolean mounted = watch.serviceObjects().isServing(workload);
+        if (before == null && !mounted) {
             return;
         }
-        Binding binding = new Binding(before.getData());
+        Binding binding = new Binding(before == null ? null : before.getData());
         new TreeSet<>(users.present()).forEach(id -> binding.keep(id.bindingPath()));
-        if (binding.data().isEmpty()) {
+        if (binding.data().isEmpty() && !mounted) {
             watch.secrets().delete(before);
         } else {
             binding.addSigningKey(signer.key(before));

@@ -1,16 +1,21 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.redtier.compiler.rules.Generations;
 import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads, writes and deletes the ConfigMaps from which pods mount the policy document of their workload. */
 final class DocumentConfigMaps {
@@ -37,8 +42,22 @@ final class DocumentConfigMaps {
         return PublishedDocuments.publishedIn(before).map(Published::generation).orElse(0L) != document.generation();
     }
 
-    void delete(Workload workload) {
-        Optional.ofNullable(find(workload)).ifPresent(watch.configMaps()::delete);
+    /**
+     * Deletes the ConfigMap of a workload without policies. A rate limit service that keeps running gets a document without
+     * limits and without a Redis instead.
+     *
+     * @param last the document that instances may have loaded
+     */
+    void withdraw(Workload workload, Optional<Published> last, Instant now) {
+        if (watch.serviceObjects().isServing(workload)) {
+            PolicyDocument idle = PolicyDocument.of(workload, Map.of(), Map.of(), Map.of(), Map.of())
+                    .withGateway(new GatewayEntry(Map.of(), List.of()));
+            List<Published> known =
+                    Stream.concat(last.stream(), published(workload).stream()).toList();
+            apply(Generations.number(idle, known, now), List.of());
+        } else {
+            Optional.ofNullable(find(workload)).ifPresent(watch.configMaps()::delete);
+        }
     }
 
     private ConfigMap find(Workload workload) {

@@ -160,11 +160,11 @@ final class DocumentWriter {
     /** The ConfigMap goes last: as long as it is there, a restarted operator knows what is left to remove. */
     PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
         Workload workload = inputs.workload();
-        Map<ClusterId, String> problems = state.document() == null ? Map.of() : empty(state);
+        Map<ClusterId, String> problems = state.isInNoRedis() ? Map.of() : empty(state);
         state.users().release(state.document(), null, state.generation(), inputs);
         bindings.withdraw(workload, state.users(), state.signer());
         if (problems.isEmpty()) {
-            configMaps.delete(workload);
+            configMaps.withdraw(workload, state.published(), clock.instant());
             state.clear();
         }
         Optional<Duration> again = problems.isEmpty() ? Optional.empty() : Optional.of(settings.retryMax());

@@ -61,6 +61,11 @@ final class PublishedState {
         return document;
     }
 
+    /** Returns whether no Redis has a document to withdraw. */
+    boolean isInNoRedis() {
+        return document == null || (document.clusters().isEmpty() && clusters.isEmpty());
+    }
+
     /** Its generation; 0 if there is none. */
     long generation() {
         return document == null ? 0 : document.generation();

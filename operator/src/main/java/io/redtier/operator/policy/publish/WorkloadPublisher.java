@@ -135,7 +135,7 @@ public class WorkloadPublisher {
 
     /** The document goes last, because a restarted operator finds what is left to remove by the ConfigMap. */
     private PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
-        if (RateLimitService.is(inputs.workload())) {
+        if (RateLimitService.is(inputs.workload()) && !watch.serviceObjects().isServing(inputs.workload())) {
             services.remove(inputs.workload().namespace());
         }
         return writer.withdraw(inputs, resolution, state);
@@ -155,7 +155,7 @@ public class WorkloadPublisher {
             WorkloadInputs inputs = new WorkloadInputsReader(watch).read(workload, state.document());
             state.users().release(state.document(), null, state.generation() + 1, inputs);
             bindings.withdraw(workload, state.users(), state.signer());
-            configMaps.delete(workload);
+            configMaps.withdraw(workload, state.published(), clock.instant());
             forget(workload);
             watch.recentResults().forget(workload);
         }
@@ -177,7 +177,10 @@ public class WorkloadPublisher {
     public void trimBinding(Workload workload) {
         synchronized (lock(workload)) {
             PublishedState state = state(workload);
-            if (state.document() == null && !bindings.isBeingRestored(workload, clock.instant())) {
+            if (RateLimitService.is(workload) && state.document() != null && state.isInNoRedis()) {
+                // No policy triggers a reconciliation for an idle service.
+                publish(workload);
+            } else if (state.document() == null && !bindings.isBeingRestored(workload, clock.instant())) {
                 bindings.withdraw(workload, state.users(), state.signer());
             }
         }

@@ -65,7 +65,9 @@ public class RateLimitServices {
                 .addToLabels("app.kubernetes.io/component", RateLimitService.COMPONENT)
                 .build();
         try {
-            apply(ServiceNetworking.networkPolicy(metadata, settings, find(NetworkPolicy.class, namespace)));
+            NetworkPolicy current = find(NetworkPolicy.class, namespace);
+            KnownGateways gateways = KnownGateways.of(all, current);
+            apply(ServiceNetworking.networkPolicy(gateways.addTo(metadata), gateways.addTo(settings), current));
             write(ServiceNetworking.service(new ObjectMetaBuilder(metadata)
                     .withOwnerReferences(List.of())
                     .build()));
@@ -97,7 +99,7 @@ public class RateLimitServices {
     }
 
     private void apply(HasMetadata object) {
-        write(watch.installation().own(object));
+        write(watch.installation().retain(object));
     }
 
     /** Writes only if the desired object or the stored spec has changed since the last write. */
@@ -116,7 +118,8 @@ public class RateLimitServices {
         }
         // A Service has no generation.
         ObjectMeta metadata = object.getMetadata();
-        return metadata.getUid() + "/" + Objects.toString(metadata.getGeneration(), metadata.getResourceVersion());
+        return metadata.getUid() + "/" + Objects.toString(metadata.getGeneration(), metadata.getResourceVersion()) + "/"
+                + metadata.getAnnotations().get(KnownGateways.ANNOTATION);
     }
 
     /**

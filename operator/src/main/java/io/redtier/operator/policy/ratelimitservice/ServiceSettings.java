@@ -53,7 +53,7 @@ record ServiceSettings(
         return specs.stream().map(field).filter(Objects::nonNull);
     }
 
-    private static Stream<NetworkPolicyPeer> callers(GatewaySpec spec) {
+    static Stream<NetworkPolicyPeer> callers(GatewaySpec spec) {
         return Stream.concat(
                 Stream.ofNullable(spec.getPods()).flatMap(List::stream).map(ServiceSettings::pods),
                 Stream.ofNullable(spec.getNetworks()).flatMap(List::stream).map(ServiceSettings::network));

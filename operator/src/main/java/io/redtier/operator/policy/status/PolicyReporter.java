@@ -3,6 +3,7 @@ package io.redtier.operator.policy.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.EmptyRequest;
 import io.redtier.compiler.rules.Policy;
@@ -252,6 +253,14 @@ public class PolicyReporter {
 
     /** A policy that is being deleted is out of the document of a workload. */
     public void removed(HasMetadata policy, Workload workload, boolean last) {
+        if (last && watch.serviceObjects().isServing(workload)) {
+            events.record(
+                    policy,
+                    PolicyEvent.WORKLOAD_POLICY_REMOVED,
+                    "the rate limit service has no policy left, and allows all requests; when no gateway calls it any"
+                            + " more, remove it with kubectl delete service " + RateLimitService.NAME);
+            return;
+        }
         events.record(
                 policy,
                 PolicyEvent.WORKLOAD_POLICY_REMOVED,

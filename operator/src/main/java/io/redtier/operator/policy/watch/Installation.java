@@ -48,6 +48,14 @@ public final class Installation {
         return object;
     }
 
+    /** As {@link #own}, but removes all owners if there is no installation, so that the object outlives its policies. */
+    public <T extends HasMetadata> T retain(T object) {
+        if (owner(object.getMetadata().getNamespace()).isEmpty()) {
+            object.getMetadata().setOwnerReferences(new ArrayList<>());
+        }
+        return own(object);
+    }
+
     private Optional<OwnerReference> owner(String namespace) {
         return owners.computeIfAbsent(everywhere ? "" : namespace, this::find);
     }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.operator.Labels;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
+import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,6 +55,16 @@ public final class ServiceObjects {
                     changed.accept(after == null ? before : after);
                 }));
         caches.put(kind, cache);
+    }
+
+    /**
+     * Returns whether the workload is a rate limit service that gateways may still call. Such a service outlives its policies,
+     * until an administrator deletes its Service or its Deployment.
+     */
+    public boolean isServing(Workload workload) {
+        return RateLimitService.is(workload)
+                && of(Service.class).get(workload.namespace(), RateLimitService.NAME) != null
+                && of(Deployment.class).get(workload.namespace(), RateLimitService.NAME) != null;
     }
 
     /** Returns the objects of one of the {@link #KINDS}. */
