@@ -43,4 +43,8 @@ public class QueueStatus {
 
     @JsonPropertyDescription("True while the operator cannot read Redis. The numbers are then the last known ones.")
     private Boolean stale;
+
+    @JsonPropertyDescription(
+            "Locations from before a change of keyPrefix or clusterRef; waiting, running and delayed include their jobs.")
+    private List<PreviousLocationStatus> previousLocations;
 }

@@ -3,6 +3,7 @@ package io.redtier.crds.policy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
+import java.util.List;
 import lombok.Data;
 
 /** The write-behind changes of one cache, as the operator reads them from Redis. */
@@ -25,4 +26,8 @@ public class WriteBehindStatus {
 
     @JsonPropertyDescription("True while the operator cannot read Redis. The numbers are then the last known ones.")
     private Boolean stale;
+
+    @JsonPropertyDescription(
+            "Locations from before a change of keyPrefix or clusterRef; pending includes their changes.")
+    private List<PreviousLocationStatus> previousLocations;
 }

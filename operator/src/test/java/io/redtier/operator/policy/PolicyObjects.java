@@ -46,7 +46,7 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
         deployment(namespace, "catalog");
     }
 
-    private void redisCluster(String namespace, String name, String memoryPolicy, String access, String persistence) {
+    void redisCluster(String namespace, String name, String memoryPolicy, String access, String persistence) {
         apply(RedisCluster.class, """
                 metadata: {namespace: %s, name: %s}
                 spec:

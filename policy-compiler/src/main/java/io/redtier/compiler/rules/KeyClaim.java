@@ -1,6 +1,7 @@
 package io.redtier.compiler.rules;
 
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -13,8 +14,20 @@ import java.util.Set;
  */
 public record KeyClaim(String policy, ClusterId cluster, String prefix) {
 
-    /** What is in force by a document. */
+    /** Returns the claims of a document's entries and of their previous locations. */
     public static Set<KeyClaim> of(PolicyDocument document) {
+        Set<KeyClaim> claims = new LinkedHashSet<>(ofEntries(document));
+        document.previousLocations().forEach(location -> claims.add(ofLocation(location)));
+        return claims;
+    }
+
+    /** Returns the claim that reserves a previous location. */
+    public static KeyClaim ofLocation(PreviousLocation location) {
+        return of(location.policy(), location.cluster(), location.keyPrefix());
+    }
+
+    /** Returns the claims of a document's current entries. */
+    public static Set<KeyClaim> ofEntries(PolicyDocument document) {
         Set<KeyClaim> claims = new LinkedHashSet<>();
         document.caches().values().forEach(cache -> claims.add(of(cache.policy(), cache.cluster(), cache.keyPrefix())));
         document.locks().values().forEach(lock -> claims.add(of(lock.policy(), lock.cluster(), lock.keyPrefix())));

@@ -2,9 +2,9 @@ package io.redtier.compiler.rules;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Permissions for keys that a workload needs on each RedisCluster. Pure and thread-safe. */
@@ -12,10 +12,12 @@ public final class KeyPermissions {
 
     private KeyPermissions() {}
 
-    /** The prefixes of the keys (and channels) of everything in a document, by the clusters that it names. */
+    /** The prefixes of the keys (and channels) of everything in a document, by cluster. Clusters of previous locations come last. */
     public static Map<ClusterId, SortedSet<String>> of(PolicyDocument document) {
-        Map<ClusterId, SortedSet<String>> prefixes = new TreeMap<>();
+        Map<ClusterId, SortedSet<String>> prefixes = new LinkedHashMap<>();
         ClusterId.allOf(document).forEach(cluster -> prefixes.put(cluster, new TreeSet<>()));
+        document.previousLocations()
+                .forEach(location -> prefixes.putIfAbsent(ClusterId.parse(location.cluster()), new TreeSet<>()));
         KeyClaim.of(document).forEach(claim -> add(prefixes, claim.cluster().text(), claim.prefix()));
         document.limits().values().forEach(limit -> add(prefixes, limit.cluster(), limits(limit.policy())));
         return prefixes;

@@ -57,6 +57,16 @@ public final class KeyPrefixOwnership {
         return held.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
+    /** Returns the key prefixes that the policies of a workload have. */
+    public synchronized Set<KeyClaim> grantedTo(Workload workload) {
+        return Set.copyOf(held.getOrDefault(workload, Set.of()));
+    }
+
+    /** Returns the workloads that have a key prefix on a Redis. */
+    public synchronized Set<Workload> workloadsOn(ClusterId cluster) {
+        return holders.overlapping(new KeyClaim("", cluster, ""));
+    }
+
     private Set<KeyClaim> replace(Workload workload, Set<KeyClaim> now) {
         Set<KeyClaim> released = new LinkedHashSet<>(held.getOrDefault(workload, Set.of()));
         released.forEach(claim -> holders.remove(claim, workload));

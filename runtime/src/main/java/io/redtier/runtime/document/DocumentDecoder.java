@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.LimitEntry.Response;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,27 @@ final class DocumentDecoder {
                 root.entries("locks", NAME, NAME_RULE, (name, node) -> lock(node)),
                 root.entries("queues", NAME, NAME_RULE, (name, node) -> queue(node)),
                 limits(root, gateway == null ? NAME : QUALIFIED_NAME),
-                gateway);
+                gateway,
+                root.objects("previousLocations", DocumentDecoder::previousLocation));
+    }
+
+    private static PreviousLocation previousLocation(DocumentNode node) {
+        String cluster = node.text("cluster", "shop/shop");
+        if (!cluster.isEmpty() && !CLUSTER_NAME.matcher(cluster).matches()) {
+            node.error("cluster", "is not a valid name; use <namespace>/<name>");
+        }
+        DocumentNode move = node.object("move");
+        return new PreviousLocation(
+                node.constant("kind", PreviousLocation.Kind.class, null),
+                node.text("name", "mails"),
+                node.optionalText("policy", ""),
+                cluster,
+                keyPrefix(node),
+                cluster(node.object("connection")),
+                new PreviousLocation.Move(
+                        move.integer("lastGeneration", 0L, 0, Long.MAX_VALUE),
+                        move.integer("startedAt", 0L, 0, Long.MAX_VALUE),
+                        move.integer("closedAt", 0L, 0, Long.MAX_VALUE)));
     }
 
     /** An extended limit replaces its placeholder, unless it requires a feature of a later version. */

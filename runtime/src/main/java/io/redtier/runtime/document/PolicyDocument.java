@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
  * @param queues        queues by name
  * @param limits        rate limits by name
  * @param gateway       the routes of a rate-limit service; null in the document of any other workload
+ * @param previousLocations where entries may have unfinished work, the oldest first; versions before 1.2.0 ignore them
  */
 public record PolicyDocument(
         int schemaVersion,
@@ -32,7 +34,8 @@ public record PolicyDocument(
         Map<String, LockEntry> locks,
         Map<String, QueueEntry> queues,
         Map<String, LimitEntry> limits,
-        @JsonInclude(JsonInclude.Include.NON_NULL) GatewayEntry gateway) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) GatewayEntry gateway,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PreviousLocation> previousLocations) {
 
     /** The only schema version there is. */
     public static final int SCHEMA_VERSION = 1;
@@ -49,6 +52,33 @@ public record PolicyDocument(
         locks = sorted(locks);
         queues = sorted(queues);
         limits = sorted(limits);
+        previousLocations = previousLocations == null ? List.of() : List.copyOf(previousLocations);
+    }
+
+    /** Creates a document without previous locations. */
+    public PolicyDocument(
+            int schemaVersion,
+            long generation,
+            String revision,
+            Workload workload,
+            Map<String, ClusterEntry> clusters,
+            Map<String, CacheEntry> caches,
+            Map<String, LockEntry> locks,
+            Map<String, QueueEntry> queues,
+            Map<String, LimitEntry> limits,
+            GatewayEntry gateway) {
+        this(
+                schemaVersion,
+                generation,
+                revision,
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                List.of());
     }
 
     /** Creates a document without routes. */
@@ -87,21 +117,61 @@ public record PolicyDocument(
     /** The same with other queues; its revision is computed from its content. */
     public PolicyDocument withQueues(Map<String, QueueEntry> newQueues) {
         PolicyDocument unnamed = new PolicyDocument(
-                schemaVersion, generation, "", workload, clusters, caches, locks, newQueues, limits, gateway);
+                schemaVersion,
+                generation,
+                "",
+                workload,
+                clusters,
+                caches,
+                locks,
+                newQueues,
+                limits,
+                gateway,
+                previousLocations);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
     /** Returns this document with other routes, and with the revision of the new content. */
     public PolicyDocument withGateway(GatewayEntry newGateway) {
         PolicyDocument unnamed = new PolicyDocument(
-                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, newGateway);
+                schemaVersion,
+                generation,
+                "",
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                newGateway,
+                previousLocations);
+        return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
+    }
+
+    /** Returns this document with other previous locations, and with the revision of the new content. */
+    public PolicyDocument withPreviousLocations(List<PreviousLocation> locations) {
+        if (locations.equals(previousLocations)) {
+            return this;
+        }
+        PolicyDocument unnamed = new PolicyDocument(
+                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, locations);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
     /** The same content under another generation. */
     public PolicyDocument withGeneration(long newGeneration) {
         return new PolicyDocument(
-                schemaVersion, newGeneration, revision, workload, clusters, caches, locks, queues, limits, gateway);
+                schemaVersion,
+                newGeneration,
+                revision,
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                previousLocations);
     }
 
     /**
@@ -132,10 +202,92 @@ public record PolicyDocument(
 
     PolicyDocument withRevision(String newRevision) {
         return new PolicyDocument(
-                schemaVersion, generation, newRevision, workload, clusters, caches, locks, queues, limits, gateway);
+                schemaVersion,
+                generation,
+                newRevision,
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                previousLocations);
     }
 
     private static <V> Map<String, V> sorted(Map<String, V> entries) {
         return Collections.unmodifiableMap(new TreeMap<>(entries));
+    }
+
+    /**
+     * Where an entry was before its policy changed the key prefix or the Redis.
+     *
+     * @param name the name of the queue, cache or lock
+     * @param policy source policy, {@code <namespace>/<name>}
+     * @param cluster the Redis, which {@code clusters} lists only if a current entry uses it
+     * @param connection how to reach the Redis
+     */
+    public record PreviousLocation(
+            Kind kind,
+            String name,
+            String policy,
+            String cluster,
+            String keyPrefix,
+            ClusterEntry connection,
+            Move move) {
+        /** The kinds of entries that can have unfinished work. */
+        public enum Kind {
+            Queue,
+            WriteBehind,
+            Lock
+        }
+
+        /**
+         * The progress of a move. Times are in ms since 1970.
+         *
+         * @param lastGeneration the last generation in which the location was current
+         * @param closedAt when the operator told instances to stop using the location; 0 until then
+         */
+        public record Move(long lastGeneration, long startedAt, long closedAt) {}
+
+        /** Returns whether instances finish the work in this location. */
+        public boolean open() {
+            return move.closedAt() == 0;
+        }
+
+        /** Returns whether this location has the given Redis and key prefix. */
+        public boolean isAt(String otherCluster, String otherKeyPrefix) {
+            return cluster.equals(otherCluster) && keyPrefix.equals(otherKeyPrefix);
+        }
+
+        /** Returns this location with another connection and progress. */
+        public PreviousLocation with(ClusterEntry newConnection, Move newMove) {
+            return new PreviousLocation(kind, name, policy, cluster, keyPrefix, newConnection, newMove);
+        }
+
+        /** Returns a queue in this location, with the current settings. */
+        public QueueEntry queue(QueueEntry current) {
+            return new QueueEntry(
+                    cluster,
+                    policy,
+                    keyPrefix,
+                    current.workers(),
+                    current.maxAttempts(),
+                    current.backoff(),
+                    current.visibilityTimeout(),
+                    current.keepCompleted(),
+                    current.maxDeadLetters(),
+                    current.paused());
+        }
+
+        /** Returns a cache in this location, with the current settings for pending changes. */
+        public CacheEntry cache(CacheEntry current) {
+            return CacheEntry.builder(cluster, keyPrefix, current.ttl())
+                    .policy(policy)
+                    .strategy(current.strategy())
+                    .storage(current.storage())
+                    .writeBehind(current.writeBehind())
+                    .build();
+        }
     }
 }

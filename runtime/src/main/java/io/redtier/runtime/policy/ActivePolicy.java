@@ -5,11 +5,13 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.redis.PrefixedData;
 import io.redtier.runtime.redis.RedisConnection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,9 +23,13 @@ import java.util.stream.Stream;
  *
  * @param document    the document, or null before the first
  * @param connections by cluster name, one for each cluster of the document that is not an alias
+ * @param previousConnections by cluster name, one for each other cluster with an open previous location
  */
-public record ActivePolicy(PolicyDocument document, Map<String, RedisConnection> connections) {
-    static final ActivePolicy NONE = new ActivePolicy(null, Map.of());
+public record ActivePolicy(
+        PolicyDocument document,
+        Map<String, RedisConnection> connections,
+        Map<String, RedisConnection> previousConnections) {
+    static final ActivePolicy NONE = new ActivePolicy(null, Map.of(), Map.of());
 
     /** @throws UnknownPolicyException naming the known ones */
     public CacheEntry cache(String name) {
@@ -70,6 +76,21 @@ public record ActivePolicy(PolicyDocument document, Map<String, RedisConnection>
     /** The connection of a cluster that the document names. */
     public RedisConnection redis(String cluster) {
         return connections.get(cluster);
+    }
+
+    /** Returns the connection of an open previous location. */
+    public RedisConnection redisOf(PreviousLocation location) {
+        return connections.getOrDefault(location.cluster(), previousConnections.get(location.cluster()));
+    }
+
+    /** Returns the previous locations of an entry, the oldest first. */
+    public List<PreviousLocation> previousLocations(PreviousLocation.Kind kind, String name) {
+        return document == null || document.previousLocations().isEmpty()
+                ? List.of()
+                : document.previousLocations().stream()
+                        .filter(location ->
+                                location.kind() == kind && location.name().equals(name))
+                        .toList();
     }
 
     /**

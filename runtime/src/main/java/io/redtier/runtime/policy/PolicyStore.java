@@ -51,6 +51,7 @@ public final class PolicyStore implements AutoCloseable {
     private final Taps taps;
     private final Recordings recordings;
     private final SigningKey signingKey;
+    private final BacklogConnections backlogs;
     private final AwaitedCredentials credentials;
     private final Precedence precedence = new Precedence();
     private final PreviousLockLocations previousLockLocations = new PreviousLockLocations();
@@ -72,6 +73,7 @@ public final class PolicyStore implements AutoCloseable {
         this.taps = new Taps(counts::totalHits);
         this.recordings = new Recordings(instance, instanceName, taps);
         this.signingKey = new SigningKey(settings.bindingDirectory());
+        this.backlogs = new BacklogConnections(settings, meters);
         this.credentials = new AwaitedCredentials(settings.bindingDirectory(), AwaitedCredentials.MAX_WAIT);
         meters.gauge("redtier.document.generation", this, PolicyStore::generation);
     }
@@ -280,7 +282,8 @@ public final class PolicyStore implements AutoCloseable {
             }
         });
         ActivePolicy before = active;
-        ActivePolicy now = new ActivePolicy(document, Map.copyOf(kept));
+        ActivePolicy now =
+                new ActivePolicy(document, Map.copyOf(kept), backlogs.update(document, kept.keySet(), retired::add));
         // First the previous locations, so that no lock is acquired in its new location alone.
         previousLockLocations.changed(before, now);
         Map<String, List<PreviousConnection>> predecessors = new HashMap<>();
@@ -336,6 +339,7 @@ public final class PolicyStore implements AutoCloseable {
         feeds.values().forEach(PolicyFeed::leave);
         feeds.values().forEach(PolicyFeed::close);
         active.connections().values().forEach(RedisConnection::close);
+        active.previousConnections().values().forEach(RedisConnection::close);
         retired.forEach(RedisConnection::close);
         retired.clear();
     }

@@ -2,16 +2,20 @@ package io.redtier.runtime.queue;
 
 import io.redtier.runtime.QueueStats;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import io.redtier.runtime.document.QueueEntry;
+import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims the jobs left in previous locations of a queue, after its policy has changed the key prefix or the Redis. Not
- * thread-safe.
+ * Claims the jobs left in previous locations of a queue, after its policy has changed the key prefix or the Redis. A
+ * location that the document lists is used until the operator closes it, also by a new process. Not thread-safe.
  */
 final class PreviousQueueLocations {
     private static final Logger LOG = LoggerFactory.getLogger(PreviousQueueLocations.class);
@@ -20,8 +24,12 @@ final class PreviousQueueLocations {
     /** Between two counts of a location's jobs, and after a failure. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** After a failure of a listed location, which may stay unreachable for hours. */
+    private static final Duration LISTED_RETRY = Duration.ofSeconds(10);
+
     private final String queue;
     private final List<Former> formers = new ArrayList<>();
+    private Supplier<ActivePolicy> documents;
     private Site site;
     private JobReservation jobReservation = new JobReservation(System::nanoTime);
 
@@ -30,7 +38,8 @@ final class PreviousQueueLocations {
     }
 
     private static final class Former {
-        private final Site site;
+        private Site site;
+        private boolean listed;
         private final JobReservation jobReservation;
         private long lastJob = System.nanoTime();
         private long nextCheck = lastJob;
@@ -58,7 +67,47 @@ final class PreviousQueueLocations {
             jobReservation = new JobReservation(System::nanoTime);
         }
         site = now;
+        if (documents != null) {
+            follow(documents.get());
+        }
         return jobReservation;
+    }
+
+    /** Sets the source of listed locations, before the first claim. */
+    void followDocuments(Supplier<ActivePolicy> source) {
+        documents = source;
+    }
+
+    private void follow(ActivePolicy active) {
+        List<PreviousLocation> listed = active.previousLocations(PreviousLocation.Kind.Queue, queue);
+        formers.removeIf(
+                previous -> previous.listed && listed.stream().noneMatch(location -> isAt(previous.site, location)));
+        for (PreviousLocation location : listed) {
+            if (!location.open()) {
+                formers.removeIf(previous -> isAt(previous.site, location));
+            } else if (!isAt(site, location)) {
+                adopt(location, active);
+            }
+        }
+    }
+
+    private void adopt(PreviousLocation location, ActivePolicy active) {
+        QueueEntry policy = location.queue(site.policy());
+        Site listed = new Site(policy, QueueStore.of(active.redisOf(location), policy, queue));
+        Former former = formers.stream()
+                .filter(previous -> isAt(previous.site, location))
+                .findFirst()
+                .orElse(null);
+        if (former == null) {
+            former = new Former(listed, new JobReservation(System::nanoTime));
+            formers.add(former);
+        }
+        former.site = listed;
+        former.listed = true;
+    }
+
+    private static boolean isAt(Site site, PreviousLocation location) {
+        return location.isAt(site.policy().cluster(), site.policy().keyPrefix());
     }
 
     /** Whether no previous location may have jobs left. */
@@ -100,7 +149,7 @@ final class PreviousQueueLocations {
         formers.removeIf(previous -> isSame(previous.site, site));
         for (Former previous : List.copyOf(formers)) {
             pause = Math.min(pause, claim(claim, previous));
-            if (System.nanoTime() - previous.lastJob >= PATIENCE.toNanos()) {
+            if (!previous.listed && System.nanoTime() - previous.lastJob >= PATIENCE.toNanos()) {
                 formers.remove(previous);
                 if (previous.problem != null) {
                     LOG.warn(
@@ -134,7 +183,7 @@ final class PreviousQueueLocations {
             return pause;
         } catch (RedisUnavailableException e) {
             previous.problem = String.valueOf(e.getMessage());
-            previous.nextCheck = System.nanoTime() + INTERVAL.toNanos();
+            previous.nextCheck = System.nanoTime() + (previous.listed ? LISTED_RETRY : INTERVAL).toNanos();
             return INTERVAL.toNanos();
         }
     }

@@ -3,13 +3,16 @@ package io.redtier.runtime.writebehind;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.Strategy;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -19,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * Remembers where changes may be pending that were recorded before the policy got another key prefix, cluster or
  * strategy; they are still written. Other processes may learn of the new policy later and record more there. So a
  * location is forgotten once it has been empty for a while, or is unreachable in a Redis that the document no longer
- * names. If the document no longer has the cache, its changes are not written. One for all caches; thread-safe.
+ * names. If the document no longer has the cache, its changes are not written. A location that the
+ * document lists is used until the operator closes it, also by a new process. One for all caches; thread-safe.
  */
 public final class PreviousWriteLocations {
     private static final Logger LOG = LoggerFactory.getLogger(PreviousWriteLocations.class);
@@ -34,9 +38,11 @@ public final class PreviousWriteLocations {
         /** Still connected when the document no longer names it. */
         private final RedisConnection redis;
 
+        private final boolean listed;
         private volatile long nextCheck = System.nanoTime() + GRACE_NANOS;
 
-        Place(CacheEntry policy, RedisConnection redis) {
+        Place(CacheEntry policy, RedisConnection redis, boolean listed) {
+            this.listed = listed;
             this.policy = policy;
             this.redis = redis;
         }
@@ -57,11 +63,27 @@ public final class PreviousWriteLocations {
                                 || !now.keyPrefix().equals(before.keyPrefix())
                                 || active.redis(now.cluster()) != redis)) {
                     places.computeIfAbsent(name, cache -> new CopyOnWriteArrayList<>())
-                            .add(new Place(before, redis));
+                            .add(new Place(before, redis, false));
                 }
             });
         }
+        Set<String> caches = new HashSet<>(places.keySet());
+        active.document().previousLocations().forEach(location -> caches.add(location.name()));
+        caches.forEach(cache -> followListed(cache, active));
         last = active;
+    }
+
+    private void followListed(String cache, ActivePolicy active) {
+        List<Place> next = new CopyOnWriteArrayList<>(places.getOrDefault(cache, List.of()));
+        next.removeIf(place -> place.listed);
+        CacheEntry current = active.document().caches().get(cache);
+        for (PreviousLocation location : active.previousLocations(PreviousLocation.Kind.WriteBehind, cache)) {
+            next.removeIf(place -> location.isAt(place.policy.cluster(), place.policy.keyPrefix()));
+            if (location.open() && current != null) {
+                next.add(new Place(location.cache(current), active.redisOf(location), true));
+            }
+        }
+        places.compute(cache, (name, known) -> next.isEmpty() ? null : next);
     }
 
     private boolean isNew(ActivePolicy active) {
@@ -113,7 +135,7 @@ public final class PreviousWriteLocations {
     }
 
     private static boolean isOver(Place place, Site site, ActivePolicy active) {
-        if (System.nanoTime() - place.nextCheck < 0) {
+        if (place.listed || System.nanoTime() - place.nextCheck < 0) {
             return false;
         }
         place.nextCheck = System.nanoTime() + CHECK_NANOS;

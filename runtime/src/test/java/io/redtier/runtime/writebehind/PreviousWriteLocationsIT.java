@@ -4,6 +4,8 @@ import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
@@ -11,6 +13,7 @@ import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,29 @@ class PreviousWriteLocationsIT {
         assertThat(locations.sites("products", before)).isEmpty();
 
         assertThat(locations.sites("products", after)).hasSize(1);
+    }
+
+    @Test
+    void aListedLocationReplacesTheRememberedOneUntilItIsClosed() {
+        assertThat(locations.sites("products", listing(3, 0))).hasSize(1);
+
+        assertThat(locations.sites("products", listing(4, 1))).isEmpty();
+    }
+
+    private ActivePolicy listing(long generation, long closedAt) {
+        CacheEntry cache = before.cache("products");
+        PreviousLocation location = new PreviousLocation(
+                PreviousLocation.Kind.WriteBehind,
+                "products",
+                cache.policy(),
+                cache.cluster(),
+                cache.keyPrefix(),
+                before.document().clusters().get(cache.cluster()),
+                new PreviousLocation.Move(1, 0, closedAt));
+        policies.offer(
+                "the test",
+                after.document().withPreviousLocations(List.of(location)).withGeneration(generation));
+        return policies.current();
     }
 
     private ActivePolicy activate(long generation, String cache) {

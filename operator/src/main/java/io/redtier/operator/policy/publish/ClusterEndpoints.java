@@ -56,7 +56,14 @@ public final class ClusterEndpoints {
             Map<ClusterId, WorkloadUsers.Login> shared,
             Map<ClusterId, Map<String, String>> entries,
             Map<ClusterId, String> problems,
-            Set<ClusterId> doubtful) {}
+            Set<ClusterId> doubtful) {
+        /** Returns the same credentials, with the endpoints of only these clusters. */
+        Known onlyReaching(Set<ClusterId> clusters) {
+            Map<ClusterId, ClusterEndpoint> reached = new TreeMap<>(endpoints);
+            reached.keySet().retainAll(clusters);
+            return new Known(reached, passwords, shared, entries, problems, doubtful);
+        }
+    }
 
     /** Looks up the connections to {@code clusters}. */
     public Known find(Iterable<ClusterId> clusters) {

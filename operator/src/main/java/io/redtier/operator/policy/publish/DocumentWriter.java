@@ -13,6 +13,7 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -46,6 +48,7 @@ final class DocumentWriter {
     private final ClusterEndpoints endpoints;
     private final ReadyPods pods;
     private final Bindings bindings;
+    private final PreviousLocations previousLocations;
     private final DocumentConfigMaps configMaps;
     private final PolicyReporter reporter;
     private final SuspendedCaches suspended;
@@ -55,6 +58,7 @@ final class DocumentWriter {
     DocumentWriter(
             PolicyWatch watch,
             KubernetesClient client,
+            RedisDocuments redis,
             PolicyReporter reporter,
             SuspendedCaches suspended,
             PolicySettings settings,
@@ -64,6 +68,7 @@ final class DocumentWriter {
         this.pods = new ReadyPods(watch, client);
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);
+        this.previousLocations = new PreviousLocations(watch, endpoints, redis, reporter, settings, clock);
         this.reporter = reporter;
         this.suspended = suspended;
         this.settings = settings;
@@ -74,23 +79,29 @@ final class DocumentWriter {
     PublishResult publish(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
         long started = System.nanoTime();
         Map<ClusterId, String> stillSuspended = new TreeMap<>();
-        PolicyDocument content =
-                suspended.emptyOnChange(state.document(), resolution.document().orElseThrow(), stillSuspended);
+        PolicyDocument content = previousLocations.addTo(
+                suspended.emptyOnChange(state.document(), resolution.document().orElseThrow(), stillSuspended),
+                inputs,
+                state);
         Set<ClusterId> named = PublishedDocuments.clusters(content);
+        Map<ClusterId, SortedSet<String>> permissions = KeyPermissions.of(content);
         // One that has appeared since then may be in the document without a right to it.
-        ClusterEndpoints.Known known = endpoints.find(named, inputs.clusters()::containsKey);
+        ClusterEndpoints.Known accessible = endpoints.find(permissions.keySet(), inputs.clusters()::containsKey);
+        // The Redis of a previous location has the workload's user, but not its document.
+        ClusterEndpoints.Known known = accessible.onlyReaching(named);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());
 
         PolicyDocument document = number(content, state, known, problems);
         String json = Generations.json(document);
 
         List<Policy> owners = resolution.owners(inputs.policies());
+        state.users().revokePreviousLocations(state.document(), document);
         // The Secret first: a pod that starts between the two would have a document and no way to Redis until its
         // kubelet refreshes the volumes.
         Map<ClusterId, AclUser> users =
-                bindings.apply(document, known, owners, state.users(), state.signer(), KeyPermissions.of(content));
+                bindings.apply(document, known, owners, state.users(), state.signer(), permissions);
         // Nobody may hear of a key before every node lets it in: not from Redis, nor from a mounted ConfigMap.
-        state.documents().allow(known.endpoints(), users, problems);
+        state.documents().allow(accessible.endpoints(), users, problems);
         boolean changed = configMaps.apply(document, owners);
         Set<ClusterId> sources = replacedSources(named, inputs);
         if (document.generation() != state.generation() && !Collections.disjoint(sources, state.clusters())) {
@@ -160,6 +171,7 @@ final class DocumentWriter {
     /** The ConfigMap goes last: as long as it is there, a restarted operator knows what is left to remove. */
     PublishResult withdraw(WorkloadInputs inputs, Resolution resolution, PublishedState state) {
         Workload workload = inputs.workload();
+        state.users().revokePreviousLocations(state.document(), null);
         Map<ClusterId, String> problems = state.isInNoRedis() ? Map.of() : empty(state);
         state.users().release(state.document(), null, state.generation(), inputs);
         bindings.withdraw(workload, state.users(), state.signer());

@@ -9,6 +9,9 @@ import io.redtier.operator.policy.redis.RedisDocumentSync;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.operator.policy.watch.PublishedDocuments.Recalled;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +26,7 @@ final class PublishedState {
     private final Set<ClusterId> unproven = new TreeSet<>();
     private final UnchangedSince unchanged = new UnchangedSince();
     private final VolumeRefresh volumeRefresh = new VolumeRefresh();
+    private final Map<PreviousLocation, PreviousLocations.Check> locationChecks = new HashMap<>();
     private PolicyDocument document;
     private String json;
 
@@ -35,6 +39,10 @@ final class PublishedState {
     /** From which generation on the policies' parts are as they are. */
     UnchangedSince unchanged() {
         return unchanged;
+    }
+
+    Map<PreviousLocation, PreviousLocations.Check> locationChecks() {
+        return locationChecks;
     }
 
     VolumeRefresh volumeRefresh() {

@@ -31,6 +31,7 @@ record WorkloadInputsReader(PolicyWatch watch) {
         policies.forEach(policy -> named.addAll(policy.clusters()));
         Collection<Policy> neighbours = watch.overlapping(policies);
         if (published != null) {
+            published.previousLocations().forEach(location -> named.add(ClusterId.parse(location.cluster())));
             published.clusters().keySet().forEach(name -> named.add(ClusterId.parse(name)));
         }
         Map<ClusterId, ClusterFacts> facts = new HashMap<>();

@@ -62,7 +62,7 @@ public class WorkloadPublisher {
             Clock clock) {
         this.watch = watch;
         this.redis = redis;
-        this.writer = new DocumentWriter(watch, client, reporter, suspended, settings, clock);
+        this.writer = new DocumentWriter(watch, client, redis, reporter, suspended, settings, clock);
         this.services = services;
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);

@@ -2,6 +2,8 @@ package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.KeyPermissions;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
@@ -13,12 +15,12 @@ import io.redtier.operator.policy.model.ClusterConnection.PasswordChange;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -133,7 +135,7 @@ public final class WorkloadUsers {
      * @param now the document with that generation; null if there is none any more
      */
     void release(PolicyDocument before, PolicyDocument now, long generation, WorkloadInputs inputs) {
-        Set<ClusterId> needed = now == null ? Set.of() : PublishedDocuments.clusters(now);
+        Set<ClusterId> needed = now == null ? Set.of() : KeyPermissions.of(now).keySet();
         Set<String> policies = now == null ? Set.of() : policies(now);
         present().stream().filter(id -> !needed.contains(id)).forEach(id -> {
             boolean admitted = watch.cluster(id)
@@ -146,6 +148,49 @@ public final class WorkloadUsers {
                 remove(id);
             }
         });
+    }
+
+    /**
+     * Revokes the prefixes of released previous locations without a grace period, because other policies can now claim them.
+     *
+     * @param before null if there was no document
+     * @param now null if there is no document any more
+     */
+    void revokePreviousLocations(PolicyDocument before, PolicyDocument now) {
+        if (before == null || before.previousLocations().isEmpty()) {
+            return;
+        }
+        Map<ClusterId, SortedSet<String>> needed = now == null ? Map.of() : KeyPermissions.of(now);
+        Set<KeyClaim> current = KeyClaim.ofEntries(before);
+        before.previousLocations().stream()
+                .map(KeyClaim::ofLocation)
+                .distinct()
+                .filter(claim -> !current.contains(claim))
+                .filter(claim -> !needed.getOrDefault(claim.cluster(), Collections.emptySortedSet())
+                        .contains(claim.prefix()))
+                .forEach(claim -> revoke(claim.cluster(), claim.prefix()));
+    }
+
+    private void revoke(ClusterId id, String prefix) {
+        lastNeeded.computeIfAbsent(id, this::ofAnEarlierOperator).remove(prefix);
+        Optional<Secret> secret = secret(id);
+        Optional<AclUser> user = secret.flatMap(UserSecret::read);
+        Optional<ClusterObject> cluster = watch.cluster(id);
+        if (user.isEmpty() || cluster.isEmpty()) {
+            return;
+        }
+        SortedSet<String> prefixes =
+                new TreeSet<>(WorkloadUser.prefixes(user.get().rules()));
+        if (prefixes.remove(prefix)) {
+            AclUser restricted = new AclUser(
+                            user.get().name(), user.get().passwordHash(), WorkloadUser.rules(workload, prefixes))
+                    .accepting(user.get().secondPassword().orElse(null));
+            Secret desired = UserSecret.of(cluster.get().object(), workload, restricted);
+            Optional.ofNullable(
+                            secret.orElseThrow().getMetadata().getAnnotations().get(ROTATED))
+                    .ifPresent(at -> desired.getMetadata().getAnnotations().put(ROTATED, at));
+            watch.secrets().apply(desired);
+        }
     }
 
     private void leave(ClusterId id, UserRemoval removal, Set<String> policies) {

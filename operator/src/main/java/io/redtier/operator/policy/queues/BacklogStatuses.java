@@ -2,6 +2,8 @@ package io.redtier.operator.policy.queues;
 
 import io.redtier.crds.policy.QueueStatus;
 import io.redtier.crds.policy.WriteBehindStatus;
+import io.redtier.operator.policy.publish.Backlogs;
+import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.InstanceReport;
 import java.util.ArrayList;

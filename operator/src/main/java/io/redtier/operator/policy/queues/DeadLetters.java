@@ -1,11 +1,12 @@
 package io.redtier.operator.policy.queues;
 
-import static io.redtier.operator.policy.queues.QueueRedis.list;
-import static io.redtier.operator.policy.queues.QueueRedis.number;
+import static io.redtier.operator.policy.publish.QueueRedis.list;
+import static io.redtier.operator.policy.publish.QueueRedis.number;
 
 import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.operator.policy.model.QueueRequest;
-import io.redtier.operator.policy.queues.QueueRedis.UnavailableException;
+import io.redtier.operator.policy.publish.QueueRedis;
+import io.redtier.operator.policy.publish.QueueRedis.UnavailableException;
 import io.redtier.operator.policy.redis.LuaCall;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.QueueEntry;

@@ -10,13 +10,16 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.QueueRequestStatus;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
+import io.redtier.operator.policy.publish.Backlogs;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
+import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Supplies the status, the metrics and the Events of a CachePolicy's queues and write-behind caches. Thread-safe. */
@@ -41,10 +45,11 @@ public class QueueMonitor {
     private final PolicyReporter reporter;
     private final MeterRegistry registry;
     private final Duration interval;
+    private final Duration moveGraceMax;
     private final Clock clock;
     private final Map<PolicyId, Observed> observed = new ConcurrentHashMap<>();
 
-    private record Observed(Backlogs backlogs, BacklogMetrics metrics) {}
+    private record Observed(Backlogs backlogs, PreviousBacklogs previous, BacklogMetrics metrics) {}
 
     public QueueMonitor(
             PolicyWatch watch,
@@ -61,6 +66,7 @@ public class QueueMonitor {
         this.reporter = reporter;
         this.registry = registry;
         this.interval = settings.backlogEvery();
+        this.moveGraceMax = settings.moveGraceMax();
         this.clock = clock;
     }
 
@@ -73,7 +79,8 @@ public class QueueMonitor {
     public Optional<Duration> addTo(
             PolicyStatus status, Policy policy, Collection<PublishResult> targets, PolicyStatus before) {
         PolicyStatus last = before == null ? new PolicyStatus() : before;
-        PolicyPart part = published(policy, targets);
+        List<PreviousLocation> listed = PreviousBacklogs.listed(policy.id(), targets);
+        PolicyPart part = published(policy, targets, listed);
         QueueRedis redis = new QueueRedis(endpoints, documents, backoff);
         QueueRequestStatus answer = new QueueRequests(redis, clock)
                 .answer(
@@ -86,12 +93,15 @@ public class QueueMonitor {
             forget(policy.id());
             return Optional.empty();
         }
-        Backlogs backlogs = read(redis, policy.id(), part, answer != null && !answer.equals(last.getQueueRequest()));
+        Observed seen =
+                read(redis, policy.id(), part, listed, answer != null && !answer.equals(last.getQueueRequest()));
+        Backlogs backlogs = seen.backlogs();
         List<InstanceReport> instances = targets.stream()
                 .flatMap(target -> target.instances().reports().stream())
                 .toList();
         status.setQueues(BacklogStatuses.queues(backlogs, instances, last.getQueues()));
         status.setWriteBehind(BacklogStatuses.writeBehind(backlogs, last.getWriteBehind()));
+        seen.previous().showIn(status, moveGraceMax);
         BacklogStatuses.overflowing(last.getQueues(), status.getQueues())
                 .forEach(queue -> reporter.deadLettersDeleted(policy.id(), queue));
         boolean continues = answer != null && answer.getRequest() != null && answer.getCompletionTime() == null;
@@ -101,44 +111,56 @@ public class QueueMonitor {
     }
 
     /** Returns the queues and write-behind caches that are in effect. */
-    private static PolicyPart published(Policy policy, Collection<PublishResult> targets) {
+    private static PolicyPart published(
+            Policy policy, Collection<PublishResult> targets, List<PreviousLocation> listed) {
         Map<String, QueueEntry> queues = new HashMap<>();
         Map<String, CacheEntry> caches = new HashMap<>();
         for (PublishResult target : targets) {
-            Resolution.Decision decision = target.decisions().get(policy.id());
-            if (decision != null
-                    && decision.inForce() != Resolution.InForce.NOTHING
-                    && target.document().isPresent()) {
+            if (isInEffect(policy.id(), target)) {
                 PolicyPart part = PolicyPart.of(policy.id(), target.document().get());
                 queues.putAll(part.queues());
                 caches.putAll(part.caches());
             }
         }
-        caches.values().removeIf(cache -> cache.strategy() != CacheEntry.Strategy.WriteBehind);
+        caches.entrySet()
+                .removeIf(cache -> cache.getValue().strategy() != CacheEntry.Strategy.WriteBehind
+                        && listed.stream()
+                                .noneMatch(location -> location.kind() == PreviousLocation.Kind.WriteBehind
+                                        && location.name().equals(cache.getKey())));
         return new PolicyPart(caches, Map.of(), queues, Map.of());
     }
 
+    static boolean isInEffect(PolicyId policy, PublishResult target) {
+        Resolution.Decision decision = target.decisions().get(policy);
+        return decision != null
+                && decision.inForce() != Resolution.InForce.NOTHING
+                && target.document().isPresent();
+    }
+
     /** Reads Redis once in each interval, so that other reconciliations add no writes of the status. */
-    private Backlogs read(QueueRedis redis, PolicyId id, PolicyPart part, boolean changed) {
+    private Observed read(
+            QueueRedis redis, PolicyId id, PolicyPart part, List<PreviousLocation> listed, boolean changed) {
         Observed known = observed.get(id);
         Instant now = clock.instant();
         if (!changed
                 && known != null
                 && known.backlogs().part().equals(part)
+                && known.previous().locations().keySet().equals(Set.copyOf(listed))
                 && now.isBefore(known.backlogs().readAt().plus(interval))) {
-            return known.backlogs();
+            return known;
         }
-        Backlogs backlogs = Backlogs.read(redis, part, now);
-        observed.compute(id, (same, present) -> {
+        PreviousBacklogs previous = PreviousBacklogs.read(redis, listed, part, now);
+        Backlogs backlogs = previous.addTo(Backlogs.read(redis, part, now));
+        Observed seen = observed.compute(id, (same, present) -> {
             BacklogMetrics metrics = present == null ? new BacklogMetrics(registry, id) : present.metrics();
             metrics.update(backlogs);
-            return new Observed(backlogs, metrics);
+            return new Observed(backlogs, previous, metrics);
         });
         if (watch.object(id) == null) {
             // The policy was deleted during the read.
             forget(id);
         }
-        return backlogs;
+        return seen;
     }
 
     /** Removes the metrics of a policy. */

@@ -28,6 +28,7 @@ import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -192,6 +193,37 @@ public class PolicyReporter {
                                 + " keyPrefix references that Redis again");
             }
         });
+    }
+
+    /** Records that a previous location has unfinished work after the minimum grace period. */
+    public void locationInUse(PreviousLocation location, Duration maximum) {
+        Instant until = Instant.ofEpochMilli(location.move().startedAt()).plus(maximum);
+        normal(
+                policyOf(location),
+                PolicyEvent.FORMER_REDIS_IN_USE,
+                described(location) + " has unfinished work, and stays reserved at the latest until "
+                        + until.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /** Records that instances stop using a previous location in which jobs or changes may remain. */
+    public void locationLeft(PreviousLocation location, String reason) {
+        if (location.open() && location.kind() != PreviousLocation.Kind.Lock) {
+            normal(
+                    policyOf(location),
+                    PolicyEvent.FORMER_REDIS_LEFT,
+                    "work of " + location.name() + " may remain under " + described(location) + ": " + reason
+                            + "; to process it, reference that location again");
+        }
+    }
+
+    private static String described(PreviousLocation location) {
+        return "the previous key prefix " + location.keyPrefix() + " on "
+                + ClusterId.parse(location.cluster()).described();
+    }
+
+    private static PolicyId policyOf(PreviousLocation location) {
+        String[] parts = location.policy().split("/", 2);
+        return new PolicyId(PolicyKind.CACHE, parts[0], parts[1]);
     }
 
     /** Those whose data was where a user is about to go. */

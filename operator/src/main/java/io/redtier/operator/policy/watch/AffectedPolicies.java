@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.KeyPrefixOwnership;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyIndex;
@@ -30,9 +31,11 @@ final class AffectedPolicies {
 
     private final PolicyIndex book;
     private final RecentResults results;
+    private final KeyPrefixOwnership ownership;
     private final Map<PolicyKind, Consumer<PolicyId>> listeners = new ConcurrentHashMap<>();
 
-    AffectedPolicies(PolicyIndex book, RecentResults results) {
+    AffectedPolicies(PolicyIndex book, RecentResults results, KeyPrefixOwnership ownership) {
+        this.ownership = ownership;
         this.results = results;
         this.book = book;
     }
@@ -90,7 +93,12 @@ final class AffectedPolicies {
     }
 
     void tell(ClusterId cluster) {
-        tell(book.ofCluster(cluster).stream().map(Policy::id));
+        // A policy with a previous location there no longer names the cluster.
+        Stream<Policy> holders =
+                ownership.workloadsOn(cluster).stream().flatMap(workload -> book.ofWorkload(workload).stream());
+        tell(Stream.concat(book.ofCluster(cluster).stream(), holders)
+                .map(Policy::id)
+                .distinct());
     }
 
     void tell(Workload workload) {

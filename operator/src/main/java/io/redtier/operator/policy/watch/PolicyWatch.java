@@ -47,7 +47,7 @@ public class PolicyWatch {
     private final WatchedPolicies policyObjects;
     private final KeyPrefixOwnership keyPrefixOwnership = new KeyPrefixOwnership();
     private final RecentResults recentResults = new RecentResults();
-    private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults);
+    private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults, keyPrefixOwnership);
     private final Workloads workloads;
     private final InjectedPods injectedPods;
     private final SelectedPods selectedPods;

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.redtier.compiler.moves.MovedEntries;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.compiler.rules.KeyClaim;
@@ -80,7 +81,8 @@ public final class PublishedDocuments {
         Optional<PolicyDocument> document = parse(
                         watch.configMaps().get(workload.namespace(), PublishedNames.configMap(workload)))
                 .filter(found -> found.workload().equals(workload))
-                .filter(found -> found.clusters().keySet().stream().allMatch(name -> name.contains("/")));
+                .filter(found -> found.clusters().keySet().stream().allMatch(name -> name.contains("/")))
+                .map(found -> withPermittedLocations(found, watch));
         Optional<Recalled> recalled = document.map(found -> new Recalled(found, missing(found, watch)));
         Optional<KeyClaim> strange = recalled.stream()
                 .flatMap(found -> found.claims().stream())
@@ -91,6 +93,14 @@ public final class PublishedDocuments {
                         + " replaced",
                 PublishedNames.text(workload), claim.prefix(), claim.cluster().described()));
         return strange.isPresent() ? Optional.empty() : recalled;
+    }
+
+    /** The permission of a released location is revoked before the ConfigMap changes, so the rest still counts. */
+    private static PolicyDocument withPermittedLocations(PolicyDocument document, PolicyWatch watch) {
+        return document.withPreviousLocations(document.previousLocations().stream()
+                .filter(location -> MovedEntries.target(location, document).isPresent())
+                .filter(location -> isAllowed(document.workload(), KeyClaim.ofLocation(location), watch))
+                .toList());
     }
 
     private static Set<ClusterId> missing(PolicyDocument document, PolicyWatch watch) {

@@ -7,6 +7,7 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.compiler.routes.Attachment;
+import io.redtier.compiler.rules.KeyPrefixOwnership;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyIndex;
@@ -94,7 +95,7 @@ class RecentResultsTest {
         PolicyIndex index = new PolicyIndex();
         index.put(POLICY);
         index.put(OTHER);
-        AffectedPolicies affected = new AffectedPolicies(index, results);
+        AffectedPolicies affected = new AffectedPolicies(index, results, new KeyPrefixOwnership());
         List<Boolean> found = new ArrayList<>();
         affected.listen(
                 PolicyKind.CACHE,

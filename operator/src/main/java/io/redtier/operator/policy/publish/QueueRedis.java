@@ -1,8 +1,7 @@
-package io.redtier.operator.policy.queues;
+package io.redtier.operator.policy.publish;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.ClusterEndpoint;
-import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.redis.EndpointBackoff;
 import io.redtier.operator.policy.redis.LuaCall;
 import io.redtier.operator.policy.redis.RedisDocuments;
@@ -18,14 +17,14 @@ import redis.clients.jedis.exceptions.JedisException;
  * Runs scripts on the Redis of a queue or a write-behind cache, and backs off from an unreachable one. For one reconciliation,
  * because it remembers endpoints, whose lookup can call the API server.
  */
-final class QueueRedis {
+public final class QueueRedis {
     private final ClusterEndpoints endpoints;
     private final RedisDocuments redis;
     private final EndpointBackoff backoff;
     private final Map<ClusterId, ClusterEndpoints.Known> found = new HashMap<>();
 
     /** Says why Redis has not run the scripts. */
-    static final class UnavailableException extends Exception {
+    public static final class UnavailableException extends Exception {
         private static final long serialVersionUID = 1L;
 
         UnavailableException(ClusterId cluster, String reason) {
@@ -33,14 +32,14 @@ final class QueueRedis {
         }
     }
 
-    QueueRedis(ClusterEndpoints endpoints, RedisDocuments redis, EndpointBackoff backoff) {
+    public QueueRedis(ClusterEndpoints endpoints, RedisDocuments redis, EndpointBackoff backoff) {
         this.endpoints = endpoints;
         this.redis = redis;
         this.backoff = backoff;
     }
 
     /** @param calls not empty; each reply must be a list */
-    List<List<?>> eval(String clusterName, List<LuaCall> calls) throws UnavailableException {
+    public List<List<?>> eval(String clusterName, List<LuaCall> calls) throws UnavailableException {
         ClusterId cluster = ClusterId.parse(clusterName);
         ClusterEndpoints.Known known = found.computeIfAbsent(cluster, id -> endpoints.find(Set.of(id)));
         ClusterEndpoint endpoint = known.endpoints().get(cluster);
@@ -62,17 +61,17 @@ final class QueueRedis {
         }
     }
 
-    static List<?> list(Object reply) {
+    public static List<?> list(Object reply) {
         return reply instanceof List<?> list ? list : List.of();
     }
 
     /** Returns a number of a reply. The server of an ExternalRedis may send anything. */
-    static long number(List<?> reply, int index) {
+    public static long number(List<?> reply, int index) {
         return index < reply.size() && reply.get(index) instanceof Long number ? number : 0;
     }
 
     /** Formats a time in ms for a status; null for 0. */
-    static String time(long millis) {
+    public static String time(long millis) {
         return millis <= 0
                 ? null
                 : Instant.ofEpochSecond(Math.min(millis / 1000, 253_402_300_799L))

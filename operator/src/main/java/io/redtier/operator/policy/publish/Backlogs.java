@@ -1,6 +1,6 @@
-package io.redtier.operator.policy.queues;
+package io.redtier.operator.policy.publish;
 
-import static io.redtier.operator.policy.queues.QueueRedis.number;
+import static io.redtier.operator.policy.publish.QueueRedis.number;
 
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.operator.policy.redis.LuaCall;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
@@ -19,7 +20,7 @@ import org.jboss.logging.Logger;
  *
  * @param part the published entries that were read
  */
-record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues, Map<String, Changes> writeBehind) {
+public record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues, Map<String, Changes> writeBehind) {
     private static final Logger LOG = Logger.getLogger(Backlogs.class);
     private static final String QUEUE = LuaCall.library("queue_stats");
     private static final String PARTITION = """
@@ -31,18 +32,73 @@ record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues, Map<S
             """;
 
     /** @param sinceMillis since when the oldest waiting job has been due; 0 if no job waits */
-    record Jobs(long waiting, long running, long delayed, long dead, long ageMillis, long sinceMillis, long deleted) {}
+    public record Jobs(
+            long waiting, long running, long delayed, long dead, long ageMillis, long sinceMillis, long deleted) {
+        Jobs plusUnfinished(Jobs other) {
+            Jobs older = other.waiting == 0 || (waiting > 0 && sinceMillis <= other.sinceMillis) ? this : other;
+            return new Jobs(
+                    waiting + other.waiting,
+                    running + other.running,
+                    delayed + other.delayed,
+                    dead,
+                    older.ageMillis,
+                    older.sinceMillis,
+                    deleted);
+        }
+    }
 
     /** @param sinceMillis the time of the oldest pending change; 0 if none is pending */
-    record Changes(long pending, long dead, long ageMillis, long sinceMillis) {
+    public record Changes(long pending, long dead, long ageMillis, long sinceMillis) {
         Changes plus(Changes other) {
             Changes older = other.pending == 0 || (pending > 0 && sinceMillis <= other.sinceMillis) ? this : other;
             return new Changes(pending + other.pending, dead + other.dead, older.ageMillis, older.sinceMillis);
         }
     }
 
+    /** Returns whether all entries could be read. */
+    public boolean isComplete() {
+        return queues.size() == part.queues().size()
+                && writeBehind.size() == part.caches().size();
+    }
+
+    /** Returns the number of unfinished jobs and changes. */
+    public long pending() {
+        return queues.values().stream()
+                        .mapToLong(jobs -> jobs.waiting + jobs.running + jobs.delayed)
+                        .sum()
+                + writeBehind.values().stream().mapToLong(Changes::pending).sum();
+    }
+
+    /** Returns the number of dead letters. */
+    public long dead() {
+        return queues.values().stream().mapToLong(Jobs::dead).sum()
+                + writeBehind.values().stream().mapToLong(Changes::dead).sum();
+    }
+
+    /** Returns whether both have the same number of jobs and changes, and the oldest are from the same millisecond. */
+    boolean matches(Backlogs other) {
+        return pending() == other.pending() && oldest().equals(other.oldest());
+    }
+
+    private List<Long> oldest() {
+        return Stream.concat(
+                        queues.values().stream().map(Jobs::sinceMillis),
+                        writeBehind.values().stream().map(Changes::sinceMillis))
+                .toList();
+    }
+
+    /** Adds the unfinished work of a previous location. Its dead letters are omitted, because no request reaches them. */
+    public Backlogs plusUnfinished(Backlogs previous) {
+        Map<String, Jobs> jobs = new TreeMap<>(queues);
+        previous.queues.forEach((name, more) -> jobs.computeIfPresent(name, (same, own) -> own.plusUnfinished(more)));
+        Map<String, Changes> changes = new TreeMap<>(writeBehind);
+        previous.writeBehind.forEach((name, more) -> changes.computeIfPresent(
+                name, (same, own) -> own.plus(new Changes(more.pending, 0, more.ageMillis, more.sinceMillis))));
+        return new Backlogs(part, readAt, jobs, changes);
+    }
+
     /** Reads each entry on its own, so that an error in the keys of one does not hide the others. */
-    static Backlogs read(QueueRedis redis, PolicyPart part, Instant now) {
+    public static Backlogs read(QueueRedis redis, PolicyPart part, Instant now) {
         Map<String, Jobs> queues = new TreeMap<>();
         part.queues().forEach((name, queue) -> eval(redis, queue.cluster(), List.of(stats(name, queue)))
                 .forEach(reply -> queues.put(

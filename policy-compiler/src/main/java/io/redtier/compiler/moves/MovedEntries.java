@@ -1,0 +1,124 @@
+package io.redtier.compiler.moves;
+
+import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.PolicyPart;
+import io.redtier.compiler.rules.WorkloadInputs;
+import io.redtier.runtime.Lock;
+import io.redtier.runtime.WriteBehind;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+
+/** Finds the previous locations of a workload's queues, write-behind caches and locks. Pure. */
+public final class MovedEntries {
+    private MovedEntries() {}
+
+    /** Returns the locations that entries leave with the next document. The work of a migration is already in its copy. */
+    public static List<PreviousLocation> between(
+            PolicyDocument before, PolicyDocument next, WorkloadInputs inputs, Instant now) {
+        PreviousLocation.Move move = new PreviousLocation.Move(before.generation(), now.toEpochMilli(), 0);
+        Map<String, String> aliases = next.clusterAliases();
+        List<PreviousLocation> left = new ArrayList<>();
+        for (PreviousLocation.Kind kind : PreviousLocation.Kind.values()) {
+            for (String name : names(kind, before)) {
+                KeyClaim from = claim(kind, name, before).orElseThrow();
+                String cluster = from.cluster().text();
+                left.add(new PreviousLocation(
+                        kind,
+                        name,
+                        from.policy(),
+                        cluster,
+                        from.prefix(),
+                        before.clusters().get(cluster),
+                        move));
+            }
+        }
+        left.removeIf(location -> target(location, next).isEmpty()
+                || aliases.containsKey(location.cluster())
+                || returnsToSource(location, next, inputs));
+        return left;
+    }
+
+    /** Returns where the entry is now; empty if its policy no longer has the entry, or the entry is in this location. */
+    public static Optional<KeyClaim> target(PreviousLocation location, PolicyDocument document) {
+        return claim(location.kind(), location.name(), document)
+                .filter(current ->
+                        current.policy().equals(location.policy()) && !current.equals(KeyClaim.ofLocation(location)));
+    }
+
+    /**
+     * Returns the Redis of a location if the workload may still use the location.
+     *
+     * @param granted the workload's key prefixes. A previous location only prolongs a claim, and never creates one
+     */
+    public static Optional<ClusterFacts> accessible(
+            PreviousLocation location, PolicyDocument next, WorkloadInputs inputs, Set<KeyClaim> granted) {
+        KeyClaim claim = KeyClaim.ofLocation(location);
+        return Optional.ofNullable(inputs.clusters().get(claim.cluster()))
+                .filter(cluster -> granted.contains(claim)
+                        && inputs.admits(cluster, inputs.workload().namespace())
+                        && !next.clusterAliases().containsKey(location.cluster()));
+    }
+
+    /** Returns the entry whose backlog is in a location. A lock has no backlog. */
+    public static PolicyPart partAt(PreviousLocation location, PolicyPart current) {
+        String name = location.name();
+        return switch (location.kind()) {
+            case Queue ->
+                new PolicyPart(
+                        Map.of(),
+                        Map.of(),
+                        Map.of(name, location.queue(current.queues().get(name))),
+                        Map.of());
+            case WriteBehind ->
+                new PolicyPart(Map.of(name, location.cache(current.caches().get(name))), Map.of(), Map.of(), Map.of());
+            case Lock -> PolicyPart.EMPTY;
+        };
+    }
+
+    private static boolean returnsToSource(PreviousLocation location, PolicyDocument next, WorkloadInputs inputs) {
+        ClusterFacts left = inputs.clusters().get(ClusterId.parse(location.cluster()));
+        return left != null
+                && left.source() != null
+                && target(location, next)
+                        .equals(Optional.of(
+                                KeyClaim.ofLocation(location).on(left.source().id())));
+    }
+
+    private static Collection<String> names(PreviousLocation.Kind kind, PolicyDocument document) {
+        return switch (kind) {
+            case Queue -> document.queues().keySet();
+            case Lock -> document.locks().keySet();
+            case WriteBehind ->
+                document.caches().keySet().stream()
+                        .filter(name -> document.caches().get(name).strategy() == CacheEntry.Strategy.WriteBehind)
+                        .toList();
+        };
+    }
+
+    private static Optional<KeyClaim> claim(PreviousLocation.Kind kind, String name, PolicyDocument document) {
+        return switch (kind) {
+            case Queue ->
+                Optional.ofNullable(document.queues().get(name))
+                        .map(queue ->
+                                new KeyClaim(queue.policy(), ClusterId.parse(queue.cluster()), queue.keyPrefix()));
+            case Lock ->
+                Optional.ofNullable(document.locks().get(name))
+                        .map(lock -> new KeyClaim(lock.policy(), ClusterId.parse(lock.cluster()), lock.keyPrefix()));
+            case WriteBehind ->
+                Optional.ofNullable(document.caches().get(name))
+                        .map(cache ->
+                                new KeyClaim(cache.policy(), ClusterId.parse(cache.cluster()), cache.keyPrefix()));
+        };
+    }
+}
