@@ -244,6 +244,8 @@ spec:
                           - Fail
                           - ServeStale
                           type: string
+                        purgeOnOverflow:
+                          type: boolean
                         staleFor:
                           maxLength: 28
                           pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
@@ -266,6 +268,11 @@ spec:
                         message: 'staleFor applies only to mode ServeStale; remove
                           staleFor, or set mode: ServeStale'
                         rule: '!has(self.staleFor) || self.mode == ''ServeStale'''
+                      - fieldPath: .purgeOnOverflow
+                        message: 'purgeOnOverflow has no effect with mode Fail; remove
+                          purgeOnOverflow, or set mode: Bypass'
+                        rule: '!has(self.purgeOnOverflow) || !self.purgeOnOverflow
+                          || self.mode != ''Fail'''
                     readFrom:
                       default: Primary
                       enum:
@@ -1180,6 +1187,21 @@ spec:
                       type: string
                     paused:
                       type: boolean
+                    previousLocations:
+                      items:
+                        properties:
+                          cluster:
+                            type: string
+                          dead:
+                            type: integer
+                          expirationTime:
+                            type: string
+                          keyPrefix:
+                            type: string
+                          pending:
+                            type: integer
+                        type: object
+                      type: array
                     running:
                       type: integer
                     stale:
@@ -1392,6 +1414,21 @@ spec:
                       type: string
                     pending:
                       type: integer
+                    previousLocations:
+                      items:
+                        properties:
+                          cluster:
+                            type: string
+                          dead:
+                            type: integer
+                          expirationTime:
+                            type: string
+                          keyPrefix:
+                            type: string
+                          pending:
+                            type: integer
+                        type: object
+                      type: array
                     stale:
                       type: boolean
                   required:
@@ -1708,6 +1745,13 @@ spec:
                           - Fail
                           - ServeStale
                           type: string
+                        purgeOnOverflow:
+                          description: 'Whether the cache is purged after an outage
+                            in which more invalidations failed than an instance can
+                            remember. Otherwise, further invalidations are dropped.
+                            Caches with http are always purged. Requires version 1.2.0
+                            of the library or sidecar. Default: false.'
+                          type: boolean
                         staleFor:
                           description: 'How long after nearCache.ttl a value is still
                             served while Redis is unreachable. Applies only to ServeStale.
@@ -1733,6 +1777,11 @@ spec:
                         message: 'staleFor applies only to mode ServeStale; remove
                           staleFor, or set mode: ServeStale'
                         rule: '!has(self.staleFor) || self.mode == ''ServeStale'''
+                      - fieldPath: .purgeOnOverflow
+                        message: 'purgeOnOverflow has no effect with mode Fail; remove
+                          purgeOnOverflow, or set mode: Bypass'
+                        rule: '!has(self.purgeOnOverflow) || !self.purgeOnOverflow
+                          || self.mode != ''Fail'''
                     readFrom:
                       default: Primary
                       description: 'Primary: reads go to the primary. PreferReplica:
@@ -2998,6 +3047,31 @@ spec:
                     paused:
                       description: True while the published policy pauses the queue.
                       type: boolean
+                    previousLocations:
+                      description: Locations from before a change of keyPrefix or
+                        clusterRef; waiting, running and delayed include their jobs.
+                      items:
+                        properties:
+                          cluster:
+                            description: The Redis, such as RedisCluster shop/shop.
+                            type: string
+                          dead:
+                            description: Dead letters, which stay in this location.
+                            type: integer
+                          expirationTime:
+                            description: Time at which the reservation expires, even
+                              if a backlog remains (RFC 3339).
+                            type: string
+                          keyPrefix:
+                            description: The key prefix, which stays reserved for
+                              this policy.
+                            type: string
+                          pending:
+                            description: Unfinished jobs or changes. Absent while
+                              the operator cannot read that Redis.
+                            type: integer
+                        type: object
+                      type: array
                     running:
                       description: Jobs that workers are running.
                       type: integer
@@ -3344,6 +3418,31 @@ spec:
                     pending:
                       description: Changes that are not written to the origin yet.
                       type: integer
+                    previousLocations:
+                      description: Locations from before a change of keyPrefix or
+                        clusterRef; pending includes their changes.
+                      items:
+                        properties:
+                          cluster:
+                            description: The Redis, such as RedisCluster shop/shop.
+                            type: string
+                          dead:
+                            description: Dead letters, which stay in this location.
+                            type: integer
+                          expirationTime:
+                            description: Time at which the reservation expires, even
+                              if a backlog remains (RFC 3339).
+                            type: string
+                          keyPrefix:
+                            description: The key prefix, which stays reserved for
+                              this policy.
+                            type: string
+                          pending:
+                            description: Unfinished jobs or changes. Absent while
+                              the operator cannot read that Redis.
+                            type: integer
+                        type: object
+                      type: array
                     stale:
                       description: True while the operator cannot read Redis. The
                         numbers are then the last known ones.

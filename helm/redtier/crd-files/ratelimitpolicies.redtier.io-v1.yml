@@ -1130,6 +1130,21 @@ spec:
                       type: string
                     paused:
                       type: boolean
+                    previousLocations:
+                      items:
+                        properties:
+                          cluster:
+                            type: string
+                          dead:
+                            type: integer
+                          expirationTime:
+                            type: string
+                          keyPrefix:
+                            type: string
+                          pending:
+                            type: integer
+                        type: object
+                      type: array
                     running:
                       type: integer
                     stale:
@@ -1342,6 +1357,21 @@ spec:
                       type: string
                     pending:
                       type: integer
+                    previousLocations:
+                      items:
+                        properties:
+                          cluster:
+                            type: string
+                          dead:
+                            type: integer
+                          expirationTime:
+                            type: string
+                          keyPrefix:
+                            type: string
+                          pending:
+                            type: integer
+                        type: object
+                      type: array
                     stale:
                       type: boolean
                   required:
@@ -2881,6 +2911,31 @@ spec:
                     paused:
                       description: True while the published policy pauses the queue.
                       type: boolean
+                    previousLocations:
+                      description: Locations from before a change of keyPrefix or
+                        clusterRef; waiting, running and delayed include their jobs.
+                      items:
+                        properties:
+                          cluster:
+                            description: The Redis, such as RedisCluster shop/shop.
+                            type: string
+                          dead:
+                            description: Dead letters, which stay in this location.
+                            type: integer
+                          expirationTime:
+                            description: Time at which the reservation expires, even
+                              if a backlog remains (RFC 3339).
+                            type: string
+                          keyPrefix:
+                            description: The key prefix, which stays reserved for
+                              this policy.
+                            type: string
+                          pending:
+                            description: Unfinished jobs or changes. Absent while
+                              the operator cannot read that Redis.
+                            type: integer
+                        type: object
+                      type: array
                     running:
                       description: Jobs that workers are running.
                       type: integer
@@ -3227,6 +3282,31 @@ spec:
                     pending:
                       description: Changes that are not written to the origin yet.
                       type: integer
+                    previousLocations:
+                      description: Locations from before a change of keyPrefix or
+                        clusterRef; pending includes their changes.
+                      items:
+                        properties:
+                          cluster:
+                            description: The Redis, such as RedisCluster shop/shop.
+                            type: string
+                          dead:
+                            description: Dead letters, which stay in this location.
+                            type: integer
+                          expirationTime:
+                            description: Time at which the reservation expires, even
+                              if a backlog remains (RFC 3339).
+                            type: string
+                          keyPrefix:
+                            description: The key prefix, which stays reserved for
+                              this policy.
+                            type: string
+                          pending:
+                            description: Unfinished jobs or changes. Absent while
+                              the operator cannot read that Redis.
+                            type: integer
+                        type: object
+                      type: array
                     stale:
                       description: True while the operator cannot read Redis. The
                         numbers are then the last known ones.
