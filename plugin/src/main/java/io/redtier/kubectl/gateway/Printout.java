@@ -96,7 +96,7 @@ final class Printout {
     Wiring finish(String... removal) {
         step("Run: kubectl redtier gateway " + policy.name() + " -n " + policy.namespace() + " --verify URL");
         List<String> all = new ArrayList<>(List.of(removal));
-        all.add("Only then delete the namespace's last RateLimitPolicy on routes.");
+        all.add("Delete the policy. After the namespace's last one, delete the Service redtier-ratelimit.");
         comments.append("#\n# Remove in this order:\n");
         for (int i = 0; i < all.size(); i++) {
             note((i + 1) + ". " + all.get(i));
