@@ -680,6 +680,13 @@
         <module>dev/benchmarks/spring-cache</module>
       </modules>
     </profile>
+    <!-- Only the cases on the real cluster need this app. -->
+    <profile>
+      <id>spring-app</id>
+      <modules>
+        <module>dev/kubernetes/spring-app</module>
+      </modules>
+    </profile>
     <!-- What Maven Central asks of a library, and an SBOM. ./redtier release uses it. -->
     <profile>
       <id>release</id>

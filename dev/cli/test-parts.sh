@@ -77,7 +77,7 @@ estimated_parts() {
   for file in "$ROOT"/dev/kubernetes/cases/*; do
     if [[ ${file##*/} == upgrade-from-* ]] || grep -q '^use_release \|shop_values' "$file"; then
       echo "${file##*/} 10"
-    elif [[ ${file##*/} == large-* ]]; then
+    elif [[ ${file##*/} == large-* || ${file##*/} == maintenance ]]; then
       echo "${file##*/} $PART_MINUTES"
     else
       echo "${file##*/} 3"
