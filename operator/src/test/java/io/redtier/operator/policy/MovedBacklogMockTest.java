@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,14 +70,19 @@ class MovedBacklogMockTest {
                 .atMost(Duration.ofSeconds(60))
                 .until(this::mayUseOldPrefix);
 
+        List<String> jobs = new CopyOnWriteArrayList<>();
         Map<String, String> rows = new ConcurrentHashMap<>();
         try (Redtier app = startInstance()) {
             app.cache("views", String.class).put("b", "new");
+            app.queue("mails", String.class).work(job -> jobs.add(job.payload()));
             app.writeBehind("views", String.class)
                     .flushWith(batch -> batch.changes().forEach(change -> rows.put(change.key(), change.value())));
             world.eventually("the changes are written in order", () -> assertThat(rows)
                     .isEqualTo(Map.of("a", "old", "b", "new")));
+            world.condition(namespace, "rival", "Accepted", "Accepted");
         }
+        assertThat(jobs).containsExactly("hello");
+        assertThat(mayUseOldPrefix()).isFalse();
         world.assertRightsSuffice();
     }
 

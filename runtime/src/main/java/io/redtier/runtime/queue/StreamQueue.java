@@ -144,6 +144,7 @@ public final class StreamQueue<T> implements Queue<T> {
         store();
         codec.noteWorkers();
         StreamWorkers<T> workers = new StreamWorkers<>(work, () -> site(policies.current()), notifier, running::remove);
+        workers.followDocuments(policies::current);
         running.add(workers);
         workers.start();
         return workers;

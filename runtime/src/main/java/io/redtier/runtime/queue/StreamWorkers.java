@@ -5,6 +5,7 @@ import static io.redtier.runtime.queue.BatchSender.LONGEST_PAUSE;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.Workers;
+import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.queue.BatchSender.Intake;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.PubSubNotifier;
@@ -56,6 +57,11 @@ public final class StreamWorkers<T> implements Workers {
         this.slots = new JobSlots<>(work);
         this.sender = new BatchSender<>(slots, work.intake().memory());
         this.signals = new WorkSignals(notifier, slots.finished()::wake);
+    }
+
+    /** Makes the workers also finish the previous locations that the policy document lists. */
+    void followDocuments(Supplier<ActivePolicy> documents) {
+        places.followDocuments(documents);
     }
 
     void start() {
