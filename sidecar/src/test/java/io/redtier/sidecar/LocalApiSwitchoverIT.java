@@ -24,6 +24,7 @@ import redis.clients.jedis.params.ClientKillParams;
 class LocalApiSwitchoverIT {
     private static final String POLICIES = """
             caches.products.ttl=1h
+            caches.products.tags.enabled=true
             locks.payment.lease=60s
             queues.mails.workers=4
             """;
@@ -41,7 +42,7 @@ class LocalApiSwitchoverIT {
                         defaults -> defaults);
                 Jedis redis = new Jedis(HostAndPort.from(world.redis.address()))) {
             app.listen();
-            patiently().until(() -> world.call("PUT", "caches/products/keys/42", "1")
+            patiently().until(() -> world.call("PUT", "caches/products/keys/42?tag=tea", "1")
                     .get("stored")
                     .equals("true"));
             String renewed = acquire(world, "renewed");
@@ -53,6 +54,8 @@ class LocalApiSwitchoverIT {
             List<CompletableFuture<Reply>> calls = new ArrayList<>(List.of(
                     world.start("POST", renewed + "/renew", ""),
                     world.start("DELETE", released, ""),
+                    world.start("PUT", "caches/products/keys/43", "1"),
+                    world.start("DELETE", "caches/products/keys/44", ""),
                     world.start("POST", "locks/payment/keys/new/leases", ""),
                     world.start("DELETE", "queues/mails/jobs/canceled", "")));
             for (int i = 0; i < JOBS; i++) {

@@ -188,6 +188,12 @@ record CacheStore(
         return new ScriptBatch.Call(List.of(leaseKey()), List.of(bytes(owner)));
     }
 
+    /** As {@link #invalidate}, and waits through a switchover. */
+    void invalidatePatiently() {
+        ScriptBatch.Call call = invalidateCall();
+        redis.eval(INVALIDATE, call.keys(), call.args(), Repeat.PATIENT);
+    }
+
     void invalidate() {
         eval(INVALIDATE, invalidateCall());
     }

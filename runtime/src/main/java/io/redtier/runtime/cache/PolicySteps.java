@@ -341,7 +341,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         return delete(key, Change.Kind.INVALIDATION);
     }
 
-    /** Deletes the value that a put could not replace. Unlike {@link #invalidate}, a failure is not repeated. */
+    /** Deletes the value that a put could not replace. Unlike {@link #invalidate}, it waits through a switchover, and is not completed later. */
     public boolean deleteOnce(String key) {
         return delete(key, Change.Kind.PUT);
     }
@@ -349,7 +349,12 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private boolean delete(String key, Change.Kind kind) {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
-        return snapshot != null && Change.of(snapshot, kind, List.of(key)).tryRun(snapshot.store(key)::invalidate);
+        return snapshot != null
+                && Change.of(snapshot, kind, List.of(key))
+                        .tryRun(
+                                kind == Change.Kind.PUT
+                                        ? snapshot.store(key)::invalidatePatiently
+                                        : snapshot.store(key)::invalidate);
     }
 
     /** Returns the invalidations that Redis has not confirmed. */

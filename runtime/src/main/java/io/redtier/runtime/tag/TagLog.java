@@ -121,7 +121,8 @@ public final class TagLog {
             return running;
         }
         long started = System.nanoTime();
-        Future<?> unused = DONE.thenCompose(begun -> eval(LOG, TagCalls.read(keyPrefix, index.position(), seen.get())))
+        Future<?> unused = DONE.thenCompose(begun -> calls.eval(
+                        redis, scriptCall(LOG, TagCalls.read(keyPrefix, index.position(), seen.get())), Repeat.READ))
                 .thenAccept(reply -> {
                     if (apply((List<?>) reply)) {
                         checkedAt = started;
