@@ -11,22 +11,25 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Stops an application while a job runs. The log is checked after the shutdown. */
+/** Stops an application while a job runs. The order of events is checked after the shutdown. */
 class WorkerShutdownIT {
+    /** A system property, because the application has another class loader. */
+    private static final String EVENTS = "worker-shutdown.events";
+
     @RegisterExtension
-    static final QuarkusUnitTest APP = new QuarkusUnitTest()
-            .withApplicationRoot(app -> app.addClass(Database.class))
+    static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest()
+            .withApplicationRoot(app -> app.addClasses(Database.class, RealRedis.class))
             .overrideConfigKey("redtier.command-timeout", "10s")
             .overrideConfigKey("redtier.queues.mail.workers", "1")
             .overrideConfigKey("redtier.workers.shutdown-timeout", "100ms")
-            .setLogRecordPredicate(line -> "database".equals(line.getLoggerName()))
-            .assertLogRecords(lines ->
-                    assertThat(lines).extracting(LogRecord::getMessage).containsExactly("interrupted", "closed"));
+            .setAfterUndeployListener(WorkerShutdownIT::assertOrder));
+
+    private static void assertOrder() {
+        assertThat(System.clearProperty(EVENTS)).isEqualTo("interrupted;closed;");
+    }
 
     /** A bean that jobs use. */
     @ApplicationScoped
@@ -42,14 +45,18 @@ class WorkerShutdownIT {
             try {
                 Thread.sleep(9000);
             } catch (InterruptedException e) {
-                Logger.getLogger("database").warning("interrupted");
+                note("interrupted");
                 throw e;
             }
         }
 
         @PreDestroy
         void close() {
-            Logger.getLogger("database").warning("closed");
+            note("closed");
+        }
+
+        private static void note(String event) {
+            System.setProperty(EVENTS, System.getProperty(EVENTS, "") + event + ";");
         }
     }
 
