@@ -54,7 +54,7 @@ spec:
         - name: app
           image: $PRICES_IMAGE
           env: [{name: DATABASE_PASSWORD, valueFrom: {secretKeyRef: {name: postgres, key: password}}}]
-          resources: {requests: {cpu: 50m}}
+          resources: {requests: {cpu: 200m}}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 $(printf '          %s\n' "${@:4}")
 YAML
