@@ -71,10 +71,14 @@ public final class PendingInvalidations implements AutoCloseable {
 
     private void drain(String cache, PendingSet set) {
         do {
-            if (Sleep.forMillis(PAUSE_MILLIS) && !closed) {
-                sendAll(cache, set);
-            } else {
+            if (!Sleep.forMillis(PAUSE_MILLIS)) {
+                // Only close ends this work. A connection pool that is being replaced can interrupt the thread.
+                Thread.interrupted();
+            }
+            if (closed) {
                 set.dropAll();
+            } else {
+                sendAll(cache, set);
             }
         } while (!set.deactivateIfEmpty());
     }

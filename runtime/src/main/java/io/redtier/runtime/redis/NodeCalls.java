@@ -11,7 +11,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Runs commands on one node, with a {@link Dispatcher} for each kind of {@link Traffic}. Thread-safe. */
 final class NodeCalls {
-    private final Supplier<Connection> pool;
     private final ConnectionSettings settings;
     private final boolean bySlot;
     private final WriteConnections writes;
@@ -21,7 +20,6 @@ final class NodeCalls {
 
     /** @param bySlot whether only calls of one hash slot may be merged */
     NodeCalls(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
-        this.pool = pool;
         this.settings = settings;
         this.bySlot = bySlot;
         this.writes = new WriteConnections(pool, settings);
@@ -32,7 +30,7 @@ final class NodeCalls {
 
     BorrowedConnection borrow(Traffic traffic) {
         return switch (traffic) {
-            case READ -> BorrowedConnection.of(pool);
+            case READ -> writes.borrowForRead();
             case WRITE -> writes.borrow();
             case AWAITED -> writes.borrowChecked();
         };

@@ -18,21 +18,34 @@ final class WriteConnections {
 
     private final Supplier<Connection> pool;
     private final Semaphore permits;
+    /** Callers wait here instead of in the pool, which interrupts its waiting threads when a reconnect closes it. */
+    private final Semaphore connections;
+
     private final long maxWaitNanos;
     private volatile long lastReply = System.nanoTime() - RECENT_NANOS;
 
     WriteConnections(Supplier<Connection> pool, ConnectionSettings settings) {
         this.pool = pool;
         this.permits = new Semaphore(Math.max(1, settings.maxConnections() * 3 / 4));
+        this.connections = new Semaphore(settings.maxConnections());
         this.maxWaitNanos = settings.commandTimeout().toNanos() / 2;
     }
 
     BorrowedConnection borrow() {
-        acquire();
+        acquireForWrite();
+        return take(this::releaseAfterWrite);
+    }
+
+    BorrowedConnection borrowForRead() {
+        acquire(connections);
+        return take(connections::release);
+    }
+
+    private BorrowedConnection take(Runnable release) {
         try {
-            return BorrowedConnection.of(pool, permits::release);
+            return BorrowedConnection.of(pool, release);
         } catch (RuntimeException | Error e) {
-            permits.release();
+            release.run();
             throw e;
         }
     }
@@ -71,17 +84,32 @@ final class WriteConnections {
     }
 
     <T> T run(PipelineWrite<T> write) {
-        acquire();
+        acquireForWrite();
         try {
             return write.run();
         } finally {
-            permits.release();
+            releaseAfterWrite();
         }
     }
 
+    private void acquireForWrite() {
+        acquire(permits);
+        try {
+            acquire(connections);
+        } catch (RuntimeException | Error e) {
+            permits.release();
+            throw e;
+        }
+    }
+
+    private void releaseAfterWrite() {
+        connections.release();
+        permits.release();
+    }
+
     /** Like a call, the wait is not interruptible. */
-    private void acquire() {
-        if (permits.tryAcquire()) {
+    private void acquire(Semaphore free) {
+        if (free.tryAcquire()) {
             return;
         }
         long end = System.nanoTime() + maxWaitNanos;
@@ -89,7 +117,7 @@ final class WriteConnections {
         boolean acquired = false;
         while (!acquired && end - System.nanoTime() > 0) {
             try {
-                acquired = permits.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                acquired = free.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 interrupted = true;
             }
@@ -99,7 +127,7 @@ final class WriteConnections {
         }
         if (!acquired) {
             throw new JedisException(
-                    "no connection became free", new NoSuchElementException("all connections for writes are in use"));
+                    "no connection became free", new NoSuchElementException("all connections are in use"));
         }
     }
 }
