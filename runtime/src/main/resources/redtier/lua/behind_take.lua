@@ -2,7 +2,8 @@
 -- are enough or the oldest is old enough. Changes for which a newer one of their key waits are removed unread.
 -- Source: the lease and fencing token of a lock, see lock_acquire.lua.
 -- KEYS 1 owner of the partition, 2 last fencing token, 3 stream of changes, 4 hash of each key's newest change,
---   5 hash of unreadable changes, see behind_unreadable.lua
+--   5 hash of unreadable changes, see behind_unreadable.lua, 6 '<last token of this script> <last token of a flusher before
+--   1.2.0>'
 -- ARGV 1 flusher (random), 2 its lease in ms, 3 most changes to read, 4 age in ms at which a change waits no longer, 5 id
 --   of the change after which to read, "" for the first, 6 how many were passed by before it, 7 most bytes to read: more
 --   only for a single change, 8 the token with which the caller has come to there
@@ -20,8 +21,13 @@ local time = redis.call('TIME')
 local token = tonumber(redis.call('GET', KEYS[2]) or '0')
 local last = ARGV[5]
 if not owner then
+  local own, older = string.match(redis.call('GET', KEYS[6]) or '0 0', '^(%d+) (%d+)')
+  if token > tonumber(own) then
+    older = string.format('%.0f', token)
+  end
   token = math.max(token + 1, time[1] * 1000000 + time[2])
   redis.call('SET', KEYS[2], string.format('%.0f', token))
+  redis.call('SET', KEYS[6], string.format('%.0f', token) .. ' ' .. older)
 end
 if string.format('%.0f', token) ~= ARGV[8] then
   last = ''

@@ -135,7 +135,7 @@ record Partition(RedisConnection redis, String base) {
     Taken take(String flusher, Duration lease, int most, Duration age, String after, int passed, long token) {
         List<?> reply = (List<?>) redis.eval(
                 TAKE,
-                List.of(owner(), base + ":fence", changes(), pending(), unreadable()),
+                List.of(owner(), fence(), changes(), pending(), unreadable(), flushers()),
                 List.of(
                         bytes(flusher),
                         bytes(lease.toMillis()),
@@ -155,6 +155,16 @@ record Partition(RedisConnection redis, String base) {
             entries.add(new Entry(text(change.get(0)), key(change.get(1)), (byte[]) change.get(2)));
         }
         return new Taken((Long) reply.get(0), isOne(reply.get(1)), text(reply.get(2)), entries);
+    }
+
+    /** Returns when a flusher before 1.2.0 last acquired this partition, in ms since 1970; 0 if none has. Two round trips. */
+    long olderFlusherAt() {
+        // In this order, so that an acquisition between the reads is not attributed to an older flusher.
+        byte[] last = redis.get(fence());
+        byte[] recorded = redis.get(flushers());
+        long token = last == null ? 0 : Long.parseLong(text(last));
+        String[] tokens = (recorded == null ? "0 0" : text(recorded)).split(" ", -1);
+        return (token > Long.parseLong(tokens[0]) ? token : Long.parseLong(tokens[1])) / 1000;
     }
 
     boolean renew(String flusher, Duration lease) {
@@ -276,6 +286,14 @@ record Partition(RedisConnection redis, String base) {
 
     private String owner() {
         return base + ":owner";
+    }
+
+    private String fence() {
+        return base + ":fence";
+    }
+
+    private String flushers() {
+        return base + ":flushers";
     }
 
     private String changes() {

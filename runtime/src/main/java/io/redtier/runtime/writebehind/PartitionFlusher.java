@@ -46,6 +46,7 @@ final class PartitionFlusher<T> implements Runnable {
     private final Map<Partition, SkippedChanges> passed = new HashMap<>();
 
     private boolean troubled;
+    private boolean warnedOfOvertaken;
     private long adoptedAt = System.nanoTime();
     private long offeredAt = System.nanoTime() - MAX_OFFER_INTERVAL.toNanos();
 
@@ -95,6 +96,10 @@ final class PartitionFlusher<T> implements Runnable {
                             sites.stream().map(site -> site.partition(number)).toList());
             List<Partition> earlier = new ArrayList<>();
             for (Site site : sites) {
+                if (pendingWrites.isOvertaken(site, number)) {
+                    warnOfOvertaken(site);
+                    continue;
+                }
                 pause = flush(site, earlier);
                 // Changes in previous locations are older, so they are written first.
                 if (pause.isZero() || site.isEarlier() && hasMore(site.partition(number))) {
@@ -118,6 +123,17 @@ final class PartitionFlusher<T> implements Runnable {
             LOG.error("writing changes of cache \"{}\" failed, retrying", pendingWrites.cache(), e);
         }
         return LONGEST_PAUSE;
+    }
+
+    private void warnOfOvertaken(Site site) {
+        if (!warnedOfOvertaken && site.partition(number).content().pending() > 0) {
+            warnedOfOvertaken = true;
+            LOG.warn(
+                    "cache \"{}\" does not write the changes in {}, because an instance before version 1.2.0 may have written"
+                            + " newer values; to write them anyway, reference that location in the policy again",
+                    site.cache(),
+                    site.partition(number).base());
+        }
     }
 
     /** Releases the partition if it has changes that only another instance can read; returns whether it did. */

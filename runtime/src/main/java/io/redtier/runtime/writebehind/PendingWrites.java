@@ -112,8 +112,9 @@ public final class PendingWrites<T> {
      * A policy of the cache and the location of its changes.
      *
      * @param isEarlier whether it is a previous policy
+     * @param leftAt    when the policy left this location, in ms since 1970, if that was before this process started; otherwise 0
      */
-    record Site(String cache, CacheEntry policy, RedisConnection redis, boolean isEarlier) {
+    record Site(String cache, CacheEntry policy, RedisConnection redis, boolean isEarlier, long leftAt) {
         private static final Duration AT_LEAST = Duration.ofMinutes(1);
 
         Partition partition(int number) {
@@ -173,7 +174,7 @@ public final class PendingWrites<T> {
             withoutWriteBehind = active;
             return null;
         }
-        return new Site(cache, policy, active.redis(policy.cluster()), false);
+        return new Site(cache, policy, active.redis(policy.cluster()), false, 0);
     }
 
     /** Previous locations with pending changes; mostly none. */
@@ -189,7 +190,7 @@ public final class PendingWrites<T> {
     Site site() {
         ActivePolicy active = policies.current();
         CacheEntry policy = active.cache(cache);
-        return new Site(cache, policy, active.redis(policy.cluster()), false);
+        return new Site(cache, policy, active.redis(policy.cluster()), false, 0);
     }
 
     /** All locations, the oldest first; the last is {@link #site}. */
@@ -199,6 +200,18 @@ public final class PendingWrites<T> {
         sites.removeIf(present::isAt);
         sites.add(present);
         return sites;
+    }
+
+    /**
+     * Returns whether the origin may have newer values than a partition of a previous location. A flusher before 1.2.0 that
+     * starts after a move ignores that location, and nothing records which keys it has written.
+     */
+    boolean isOvertaken(Site site, int number) {
+        return site.leftAt() > 0
+                && sites().stream()
+                        .dropWhile(other -> !other.isAt(site))
+                        .skip(1)
+                        .anyMatch(later -> later.partition(number).olderFlusherAt() >= site.leftAt());
     }
 
     /** Records a change after all checks. */
@@ -211,6 +224,9 @@ public final class PendingWrites<T> {
 
     /** Replaces a pending change of the same key; returns whether there was one. */
     boolean replace(Site site, String key, T value) {
+        if (isOvertaken(site, Partition.numberOf(key(key)))) {
+            return false;
+        }
         // Without limits on number and size: it replaces another change, and the current policy does not limit it.
         return site.partitionOf(key(key)).replace(key, json.write(value), Long.MAX_VALUE) == Partition.Append.NOTED;
     }

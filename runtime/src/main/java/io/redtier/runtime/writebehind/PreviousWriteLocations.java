@@ -32,6 +32,7 @@ public final class PreviousWriteLocations {
 
     private final Map<String, List<Place>> places = new ConcurrentHashMap<>();
     private volatile ActivePolicy last;
+    private long firstGeneration;
 
     private static final class Place {
         private final CacheEntry policy;
@@ -39,9 +40,13 @@ public final class PreviousWriteLocations {
         private final RedisConnection redis;
 
         private final boolean listed;
+        /** See {@link Site#leftAt}. */
+        private final long leftAt;
+
         private volatile long nextCheck = System.nanoTime() + GRACE_NANOS;
 
-        Place(CacheEntry policy, RedisConnection redis, boolean listed) {
+        Place(CacheEntry policy, RedisConnection redis, boolean listed, long leftAt) {
+            this.leftAt = leftAt;
             this.listed = listed;
             this.policy = policy;
             this.redis = redis;
@@ -53,7 +58,9 @@ public final class PreviousWriteLocations {
         if (!isNew(active)) {
             return;
         }
-        if (last != null) {
+        if (last == null) {
+            firstGeneration = active.document().generation();
+        } else {
             last.document().caches().forEach((name, before) -> {
                 RedisConnection redis = last.redis(before.cluster());
                 CacheEntry now = active.document().caches().get(name);
@@ -63,7 +70,7 @@ public final class PreviousWriteLocations {
                                 || !now.keyPrefix().equals(before.keyPrefix())
                                 || active.redis(now.cluster()) != redis)) {
                     places.computeIfAbsent(name, cache -> new CopyOnWriteArrayList<>())
-                            .add(new Place(before, redis, false));
+                            .add(new Place(before, redis, false, 0));
                 }
             });
         }
@@ -80,7 +87,10 @@ public final class PreviousWriteLocations {
         for (PreviousLocation location : active.previousLocations(PreviousLocation.Kind.WriteBehind, cache)) {
             next.removeIf(place -> location.isAt(place.policy.cluster(), place.policy.keyPrefix()));
             if (location.open() && current != null) {
-                next.add(new Place(location.cache(current), active.redisOf(location), true));
+                long leftAt = firstGeneration > location.move().lastGeneration()
+                        ? location.move().startedAt()
+                        : 0;
+                next.add(new Place(location.cache(current), active.redisOf(location), true, leftAt));
             }
         }
         places.compute(cache, (name, known) -> next.isEmpty() ? null : next);
@@ -104,7 +114,7 @@ public final class PreviousWriteLocations {
         }
         List<Site> sites = new ArrayList<>();
         for (Place place : List.copyOf(known)) {
-            Site site = new Site(cache, place.policy, place.redis, true);
+            Site site = new Site(cache, place.policy, place.redis, true, place.leftAt);
             if (!isPresent(site, active) && !isOver(place, site, active)) {
                 sites.add(site);
             } else {
@@ -131,7 +141,7 @@ public final class PreviousWriteLocations {
                 active.document() == null ? null : active.document().caches().get(site.cache());
         return now != null
                 && now.strategy() == Strategy.WriteBehind
-                && site.isAt(new Site(site.cache(), now, active.redis(now.cluster()), false));
+                && site.isAt(new Site(site.cache(), now, active.redis(now.cluster()), false, 0));
     }
 
     private static boolean isOver(Place place, Site site, ActivePolicy active) {

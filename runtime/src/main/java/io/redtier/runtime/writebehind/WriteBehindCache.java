@@ -106,7 +106,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
         for (Site site : sites) {
             try {
                 byte[] found = site.partitionOf(key).read(key);
-                if (found != null) {
+                if (found != null && !pendingWrites.isOvertaken(site, Partition.numberOf(key))) {
                     return found;
                 }
             } catch (RedisUnavailableException e) {
