@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 @Timeout(120)
 class LocalApiCachesIT {
@@ -89,6 +90,27 @@ class LocalApiCachesIT {
         assertThat(world.call("GET", "caches/" + name + "/keys/java").body().replaceAll("\\s+([,}])", "$1"))
                 .isEqualTo("{\"status\":\"hit\",\"value\":" + TEA_JSON + "}");
         cache.invalidate("api");
+        patiently().until(() -> peek(path).equals("miss"));
+    }
+
+    @Test
+    void aPutThatRedisRejectsForAMomentIsStoredWithItsTags() {
+        String path = "caches/products/keys/cart";
+        world.call("PUT", path, "1");
+        CompletableFuture<Reply> put;
+        try (Jedis redis = world.redis.connect()) {
+            redis.configSet("min-replicas-to-write", "1");
+            try {
+                put = world.start("PUT", path + "?tag=carts", "2");
+                patiently().until(() -> redis.info("errorstats").contains("NOREPLICAS"));
+            } finally {
+                redis.configSet("min-replicas-to-write", "0");
+            }
+        }
+
+        assertThat(put.join().get("stored")).isEqualTo("true");
+        assertThat(world.call("GET", path).get("value")).isEqualTo("2");
+        world.java.invalidateTags(List.of("carts"));
         patiently().until(() -> peek(path).equals("miss"));
     }
 

@@ -188,6 +188,12 @@ record CacheStore(
         return new ScriptBatch.Call(List.of(leaseKey()), List.of(bytes(owner)));
     }
 
+    /** As {@link #put}, and waits through a switchover. */
+    void putPatiently(List<byte[]> parts, Duration ttl) {
+        ScriptBatch.Call call = putCall(parts, ttl);
+        redis.eval(STORE, call.keys(), call.args(), Repeat.PATIENT);
+    }
+
     /** As {@link #invalidate}, and waits through a switchover. */
     void invalidatePatiently() {
         ScriptBatch.Call call = invalidateCall();

@@ -341,7 +341,17 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         return delete(key, Change.Kind.INVALIDATION);
     }
 
-    /** Deletes the value that a put could not replace. Unlike {@link #invalidate}, it waits through a switchover, and is not completed later. */
+    /**
+     * Replaces a value, and waits through a switchover. Throws if Redis stays unavailable, and deletes nothing in that case.
+     *
+     * @param ttl null for the policy's TTL
+     * @return false if the policy rejects the value, so that only the previous value was deleted
+     */
+    public boolean overwrite(String key, T value, List<String> tags, Duration ttl) {
+        return StepWrite.overwrite(snapshots.require().taggedBy((k, v) -> tags).withTtl((k, v) -> ttl), key, value);
+    }
+
+    /** Deletes the value that an oversized value cannot replace. Unlike {@link #invalidate}, it waits through a switchover, and is not completed later. */
     public boolean deleteOnce(String key) {
         return delete(key, Change.Kind.PUT);
     }

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.invalidation.VersionMarker;
@@ -27,6 +28,26 @@ record StepWrite<T>(String key, T value, Duration kept) {
         Renewal renewal = new Renewal(marker, () -> renewalCall(later.current(), marker));
         Change change = new Change(snapshot, Change.Kind.INVALIDATION, List.of(new Target.Version(key)), renewal);
         return store(snapshot, snapshot.latestVersion(), change);
+    }
+
+    /** See {@link PolicySteps#overwrite}. */
+    static <T> boolean overwrite(CacheSnapshot<T> snapshot, String key, T value) {
+        KeyLength.check("cache", snapshot.name(), key);
+        EncodedEntry<T> encoded = EntryEncoder.encode(
+                snapshot,
+                key,
+                value,
+                snapshot.latestVersion(),
+                snapshot.meters().lastLoadMillis());
+        CacheStore store = snapshot.store(key);
+        Runnable call =
+                encoded == null ? store::invalidatePatiently : () -> store.putPatiently(encoded.parts(), encoded.ttl());
+        if (!Change.put(snapshot, key).run(call)) {
+            throw new RedisUnavailableException(
+                    snapshot.policy().cluster(), "could not replace the cached value; try again", null);
+        }
+        RecordedStores.written(snapshot, key, encoded);
+        return encoded != null;
     }
 
     private boolean store(CacheSnapshot<T> snapshot, CacheVersion version, Change change) {

@@ -75,9 +75,8 @@ final class CacheWrites {
                 .compose(write -> call.async(view(cache, write).put(call.key(), write.value()))
                         // The library gives one answer for a value that the policy rejects and for an unavailable
                         // Redis.
-                        .compose(done -> done
-                                ? Future.succeededFuture(isCacheable(write, policy))
-                                : deletePrevious(call).map(false)))
+                        .compose(done ->
+                                done ? Future.succeededFuture(isCacheable(write, policy)) : putAgain(call, write)))
                 .recover(failure -> ApiException.isTooLarge(failure)
                         ? deletePrevious(call).compose(removed -> Future.failedFuture(failure))
                         : Future.failedFuture(failure));
@@ -180,6 +179,12 @@ final class CacheWrites {
 
     private PolicySteps<RawJson> steps(String cache) {
         return (PolicySteps<RawJson>) handles.steps(cache);
+    }
+
+    private Future<Boolean> putAgain(Call call, Write write) {
+        PolicySteps<RawJson> steps = steps(call.name());
+        String key = call.key();
+        return call.blocking(() -> steps.overwrite(key, write.value(), write.tags(), write.ttl()));
     }
 
     private Future<Void> deletePrevious(Call call) {
