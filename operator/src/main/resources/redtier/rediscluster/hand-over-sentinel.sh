@@ -70,6 +70,22 @@ resume() {
   exit 0
 }
 
+# Only for a node that has become a replica. The paused writes of workloads get READONLY, because the library repeats an
+# increment only if it was rejected. Other clients are disconnected first, because most do not recover from READONLY.
+reject_paused_writes() {
+  connected=$(admin CLIENT LIST TYPE normal | sed -n 's/.* user=\([^ ]*\).*/\1/p' | sort -u)
+  case $connected in *redtier-app.*) ;; *) return 0 ;; esac
+  printf '%s\n' "$connected" | while read -r name; do
+    case $name in
+      redtier-app.*) ;;
+      *) act "$POD_IP" 6379 CLIENT KILL TYPE normal USER "$name" SKIPME yes < /dev/null > /dev/null ;;
+    esac
+  done
+  act "$POD_IP" 6379 CLIENT KILL TYPE pubsub > /dev/null
+  act "$POD_IP" 6379 CLIENT UNPAUSE > /dev/null
+  sleep 0.3
+}
+
 # Who still waits here is to look for the new primary: Redis may take long to end.
 let_clients_go() {
   log "$1"
@@ -176,7 +192,7 @@ while has_time "$all_seconds"; do
   primary=$(await_successor)
   if [ -z "$primary" ]; then primary=$(named_primary); fi
   if [ -n "$primary" ] && [ "$primary" != "$POD_IP" ]; then
-    act "$POD_IP" 6379 REPLICAOF "$primary" 6379 > /dev/null
+    case $(act "$POD_IP" 6379 REPLICAOF "$primary" 6379) in OK*) reject_paused_writes ;; esac
     let_clients_go "the primary is at $primary now"
   fi
   # Promotion disconnects a replica, too, so that alone says nothing.

@@ -49,6 +49,11 @@ public final class WorkloadUser {
         return new AclUser(user.name(), user.passwordHash(), rules);
     }
 
+    /** Returns whether a user name belongs to a workload. */
+    public static boolean isName(String name) {
+        return name.startsWith(NAME_PREFIX);
+    }
+
     /** Whether a line of a configuration file is about such a user. */
     public static boolean isLine(String line) {
         return line.startsWith("user " + NAME_PREFIX);

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** What the operator and the preStop hook wait for while writes are paused. */
@@ -52,6 +55,43 @@ class SwitchoverPauseIT {
         writeWithoutAcknowledgements();
         cluster.switchOver(step);
         assertSuccessorHasTheWrite();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedWriteOfAWorkloadIsRejectedAndOtherClientsAreDisconnected(boolean hook) {
+        send(step.primary(), "ACL", "SETUSER", "redtier-app.shop.deployment.catalog", "on", ">secret", "~*", "+@all");
+        try (Jedis workload = open(step.primary().ip());
+                Jedis other = open(step.primary().ip())) {
+            workload.auth("redtier-app.shop.deployment.catalog", "secret");
+            CompletableFuture<JedisException> ofWorkload = writeUntilFailure(workload);
+            CompletableFuture<JedisException> ofOther = writeUntilFailure(other);
+
+            if (hook) {
+                runHook();
+            } else {
+                cluster.switchOver(step);
+            }
+
+            assertThat(ofWorkload.join()).hasMessageStartingWith("READONLY");
+            assertThat(ofOther.join()).isInstanceOf(JedisConnectionException.class);
+            assertThatThrownBy(workload::ping).isInstanceOf(JedisConnectionException.class);
+        }
+    }
+
+    private static CompletableFuture<JedisException> writeUntilFailure(Jedis client) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        while (true) {
+                            client.incr("count");
+                            LockSupport.parkNanos(2_000_000);
+                        }
+                    } catch (JedisException e) {
+                        return e;
+                    }
+                },
+                task -> new Thread(task).start());
     }
 
     @Test

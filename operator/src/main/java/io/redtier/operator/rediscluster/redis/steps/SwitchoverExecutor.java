@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -10,10 +11,13 @@ import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.SentinelEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.Jedis;
@@ -36,6 +40,10 @@ public class SwitchoverExecutor {
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
     private static final Duration MARGIN = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 20;
+    /** The time for workloads to get READONLY and to connect to the new primary. */
+    private static final Duration REJECTION_TIME = Duration.ofMillis(300);
+
+    private static final Pattern CLIENT_USER = Pattern.compile(" user=(\\S+)");
 
     /** How often the sentinel is asked whether it does anything. */
     private static final Duration CHECK = Duration.ofMillis(200);
@@ -69,17 +77,21 @@ public class SwitchoverExecutor {
             NodeView successor = replace(step, credentials, primary, sentinel, fence, replicas);
             // At once, so that as little as possible is left to do should the operator die.
             primary.replicaof(successor.ip(), RedisPorts.REDIS);
+            boolean workloads;
             try {
                 promoted.accept(successor);
             } finally {
-                dropClients(primary);
-                fence.open(primary);
+                workloads = releaseClients(primary, fence);
             }
             LOG.infof(
                     "%s took over from %s; writes were paused for %d ms",
                     successor.pod(),
                     step.primary().pod(),
                     Duration.ofNanos(System.nanoTime() - began).toMillis());
+            if (workloads) {
+                LockSupport.parkNanos(REJECTION_TIME.toNanos());
+                dropClients(primary);
+            }
         }
     }
 
@@ -219,6 +231,36 @@ public class SwitchoverExecutor {
             if (idle && now - idleSince > IDLE.toNanos()) {
                 throw new JedisException(step.sentinel().pod() + " aborted the failover");
             }
+        }
+    }
+
+    /**
+     * Ends the pause, and returns whether workloads are still connected. Their paused writes get READONLY, because the library
+     * repeats an increment only if it was rejected. Other clients are disconnected, because most do not recover from READONLY.
+     */
+    private static boolean releaseClients(Jedis formerPrimary, WriteFence fence) {
+        Set<String> users = CLIENT_USER
+                .matcher(formerPrimary.clientList(ClientType.NORMAL))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(HashSet::new));
+        boolean workloads = users.removeIf(WorkloadUser::isName);
+        if (workloads) {
+            users.forEach(user -> dropClientsOf(formerPrimary, user));
+            formerPrimary.clientKill(new ClientKillParams().type(ClientType.PUBSUB));
+        } else {
+            dropClients(formerPrimary);
+        }
+        fence.open(formerPrimary);
+        return workloads;
+    }
+
+    private static void dropClientsOf(Jedis formerPrimary, String user) {
+        try {
+            formerPrimary.clientKill(
+                    new ClientKillParams().type(ClientType.NORMAL).user(user).skipMe(ClientKillParams.SkipMe.YES));
+        } catch (JedisDataException e) {
+            LOG.debugf("could not disconnect the user %s, which may have been deleted: %s", user, e.getMessage());
         }
     }
 
