@@ -133,6 +133,21 @@ class UnansweredWritesIT {
         assertThat(isHit("/list")).isTrue();
     }
 
+    @Test
+    void thePreStopHookWaitsForAWriteWhoseClientHasLeft() throws Exception {
+        CompletableFuture<HttpServerRequest> write = new CompletableFuture<>();
+        world.origin.answer("/item", write::complete);
+        try (RawClient client = new RawClient(world.sidecar.port())) {
+            client.send("DELETE /item HTTP/1.1\r\nHost: x\r\n\r\n");
+            write.get(60, TimeUnit.SECONDS);
+        }
+
+        assertThat(world.management("/health/quiet?longest=3s")).contains("false");
+
+        write.get().response().end();
+        assertThat(world.management("/health/quiet?longest=20s")).contains("true");
+    }
+
     private boolean isHit(String path) throws IOException, InterruptedException {
         return CachingWorld.status(world.get(path)).startsWith("redtier; hit");
     }

@@ -35,13 +35,14 @@ final class AppProxy {
             AppConnections connections,
             CorsHeaders corsHeaders,
             AdmittedRequests admitted,
-            RequestSpans spans) {
+            RequestSpans spans,
+            InFlightRequests inFlight) {
         this.spans = spans;
         this.admitted = admitted;
         this.connections = connections;
         this.streaming = new ResponseStreaming(vertx, admitted);
         this.corsHeaders = corsHeaders;
-        this.originClient = new OriginClient(connections, streaming);
+        this.originClient = new OriginClient(connections, streaming, inFlight);
         this.webSockets = new WebSockets(connections.forUpgrades(), connections.address());
     }
 

@@ -3,6 +3,7 @@ package io.redtier.sidecar.proxy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.ResponseListener;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -24,6 +25,7 @@ public final class InFlightRequests {
 
     private final ConnectionDraining connectionDraining = new ConnectionDraining();
     private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicInteger withoutClient = new AtomicInteger();
     private volatile long lastNanos = System.nanoTime();
 
     public InFlightRequests(MeterRegistry meters) {
@@ -68,6 +70,19 @@ public final class InFlightRequests {
         };
     }
 
+    /** Delays the shutdown until the app has answered a request whose client has left. Its invalidations run in the quiet period. */
+    void awaitWithoutClient(Future<?> answer) {
+        withoutClient.incrementAndGet();
+        answer.onComplete(done -> {
+            lastNanos = System.nanoTime();
+            withoutClient.decrementAndGet();
+        });
+    }
+
+    private boolean isIdle() {
+        return inFlight.get() == 0 && withoutClient.get() == 0;
+    }
+
     /** Sends clients to other pods, with the next response that they get. */
     public void drainConnections() {
         connectionDraining.start();
@@ -81,15 +96,14 @@ public final class InFlightRequests {
     /** Whether nothing is served and nothing has come for a moment, nor since {@code nanos} of the system's clock. */
     public boolean isQuietSince(long nanos) {
         long now = System.nanoTime();
-        return inFlight.get() == 0 && now - lastNanos >= QUIET.toNanos() && now - nanos >= QUIET.toNanos();
+        return isIdle() && now - lastNanos >= QUIET.toNanos() && now - nanos >= QUIET.toNanos();
     }
 
     /** Waits until nothing is served and nothing has come for a moment, at most {@code longest}. */
     public void awaitNone(Duration longest) {
         long deadline = System.nanoTime() + longest.toNanos();
         try {
-            while (System.nanoTime() < deadline
-                    && (inFlight.get() > 0 || System.nanoTime() - lastNanos < QUIET.toNanos())) {
+            while (System.nanoTime() < deadline && (!isIdle() || System.nanoTime() - lastNanos < QUIET.toNanos())) {
                 Thread.sleep(STEP.toMillis());
             }
         } catch (InterruptedException e) {

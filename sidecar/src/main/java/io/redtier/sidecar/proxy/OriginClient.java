@@ -55,10 +55,12 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     private final AppConnections connections;
     private final RequestOptions toTheApp;
     private final ResponseStreaming streaming;
+    private final InFlightRequests inFlight;
     private String lastWarning;
     private long lastWarned;
 
-    OriginClient(AppConnections connections, ResponseStreaming streaming) {
+    OriginClient(AppConnections connections, ResponseStreaming streaming, InFlightRequests inFlight) {
+        this.inFlight = inFlight;
         this.connections = connections;
         this.toTheApp = new RequestOptions();
         this.streaming = streaming;
@@ -106,7 +108,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         });
     }
 
-    private static void keepAfterDisconnect(ProxyContext context, HttpClientRequest request) {
+    private void keepAfterDisconnect(ProxyContext context, HttpClientRequest request) {
         Duration kept = Unanswered.keptAfterDisconnect(context);
         if (kept == null) {
             return;
@@ -117,6 +119,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         eventLoop.runOnContext(later -> {
             if (!request.response().isComplete() && !client.ended()) {
                 client.exceptionHandler(failure -> {
+                    inFlight.awaitWithoutClient(request.response());
                     long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> AppCodec.abort(request));
                     request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
                 });

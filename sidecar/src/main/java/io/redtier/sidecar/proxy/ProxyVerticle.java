@@ -120,7 +120,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 
-        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted, spans);
+        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted, spans, inFlightRequests);
         BatchedHandler cache = caching.handler(
                 vertx,
                 workers,
