@@ -285,6 +285,7 @@ class LockIT {
             }
             try (Redtier hasty = Redtier.builder()
                     .commandTimeout(Duration.ofSeconds(2))
+                    .retryFor(Duration.ZERO)
                     .document(document)
                     .build()) {
                 Instances.awaitConnected(hasty);

@@ -91,7 +91,9 @@ record LockKey(RedisConnection redis, String prefix, String key, String floor, S
         ScriptCall call = acquireCall(owner, policy, above, orphans);
         ReplicatedReply answer = policy.minReplicasAcked() == 0
                 ? new ReplicatedReply(redis.eval(call, Repeat.PATIENT), 0)
-                : redis.evalAcknowledged(ACQUIRE, call.keys(), call.args(), policy.minReplicasAcked(), Repeat.PATIENT);
+                : redis.evalAcknowledged(
+                        ACQUIRE, call.keys(), call.args(), policy.minReplicasAcked(), reply -> Answer.of(reply, 0)
+                                .taken());
         return Answer.of(answer.reply(), answer.replicas());
     }
 

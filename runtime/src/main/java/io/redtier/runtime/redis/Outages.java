@@ -15,8 +15,15 @@ final class Outages {
 
     private final Map<Scope, Failures> ongoing = new ConcurrentHashMap<>();
 
-    /** @param node the primary in Cluster mode, if it is known; otherwise null */
-    record Scope(HostAndPort node, boolean reads) {}
+    /**
+     * @param node     the primary in Cluster mode, if it is known; otherwise null
+     * @param replicas how many acknowledgements the calls wait for
+     */
+    record Scope(HostAndPort node, boolean reads, int replicas) {
+        Scope(HostAndPort node, boolean reads) {
+            this(node, reads, 0);
+        }
+    }
 
     private record Failures(long first, long last) {
         boolean isOver(long now) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.UnifiedJedis;
@@ -171,21 +172,22 @@ public final class RedisConnection implements AutoCloseable {
     }
 
     /**
-     * As {@link #eval}, then waits up to half a command timeout until replicas have its writes (WAIT).
+     * Runs a {@link Repeat#PATIENT} script, then waits up to half a command timeout until replicas have its writes (WAIT).
+     * Repeats both as in an outage, because a new primary has no replicas at first.
      *
      * @param replicas for how many; 1 or more
+     * @param wrote    whether a reply of the script needs acknowledgements
      */
     public ReplicatedReply evalAcknowledged(
-            Script script, List<String> keys, List<byte[]> args, int replicas, Repeat repeat) {
+            Script script, List<String> keys, List<byte[]> args, int replicas, Predicate<Object> wrote) {
         if (clustered) {
             throw calls.unavailable("waiting for replicas is not supported in Cluster mode", null);
         }
         List<byte[]> names = keys.stream().map(ScriptValues::bytes).toList();
         Duration patience = settings.commandTimeout().dividedBy(2);
-        return call(
-                keys.get(0),
-                PipelineWrite.of(client -> ReplicatedReply.eval(client, script, names, args, replicas, patience)),
-                repeat);
+        Function<UnifiedJedis, ReplicatedReply> write =
+                PipelineWrite.of(client -> ReplicatedReply.eval(client, script, names, args, replicas, patience));
+        return known().retries.untilAcknowledged(replicas, () -> call(keys.get(0), write, Repeat.PATIENT), wrote);
     }
 
     /**

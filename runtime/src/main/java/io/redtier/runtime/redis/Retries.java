@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;
 
@@ -33,7 +34,27 @@ final class Retries {
     }
 
     Attempts begin(String key, Repeat repeat) {
-        return new Attempts(key, repeat);
+        return new Attempts(new Outages.Scope(nodes.apply(key), repeat.reads()), repeat.isIdempotent());
+    }
+
+    /** Repeats a call while too few replicas acknowledge it, and returns the last reply. */
+    ReplicatedReply untilAcknowledged(int replicas, Supplier<ReplicatedReply> call, Predicate<Object> wrote) {
+        Attempts attempts =
+                new Attempts(new Outages.Scope(null, false, replicas), true).atMost(ConnectionSettings.SWITCHOVER);
+        while (true) {
+            ReplicatedReply reply = call.get();
+            if (!wrote.test(reply.reply())) {
+                return reply;
+            }
+            if (reply.replicas() >= replicas) {
+                attempts.succeeded();
+                return reply;
+            }
+            long pause = attempts.nextPause(true);
+            if (pause < 0 || !Sleep.forMillis(pause)) {
+                return reply;
+            }
+        }
     }
 
     /** The attempts of one call. Used by one thread at a time. */
@@ -45,9 +66,9 @@ final class Retries {
         private long sent = started;
         private long longestPause = FIRST_PAUSE_MILLIS;
 
-        private Attempts(String key, Repeat repeat) {
-            this.scope = new Outages.Scope(nodes.apply(key), repeat.reads());
-            this.idempotent = repeat.isIdempotent();
+        private Attempts(Outages.Scope scope, boolean idempotent) {
+            this.scope = scope;
+            this.idempotent = idempotent;
         }
 
         Attempts atMost(Duration time) {
@@ -93,10 +114,14 @@ final class Retries {
                 // The error of a healthy server is no outage.
                 return -1;
             }
+            return nextPause(Failure.permitsRetry(failure.getCause(), idempotent));
+        }
+
+        private long nextPause(boolean repeatable) {
             long now = System.nanoTime();
             outages.failed(scope, sent, now);
             long left = left().toMillis();
-            if (left <= 0 || !Failure.permitsRetry(failure.getCause(), idempotent)) {
+            if (left <= 0 || !repeatable) {
                 return -1;
             }
             // With jitter, so that calls that failed together are not repeated together.
