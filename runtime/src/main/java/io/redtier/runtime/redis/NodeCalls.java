@@ -22,7 +22,7 @@ final class NodeCalls {
     NodeCalls(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
         this.settings = settings;
         this.bySlot = bySlot;
-        this.writes = new WriteConnections(pool, settings);
+        this.writes = new WriteConnections(pool, settings, bySlot);
         for (Traffic traffic : Traffic.values()) {
             dispatchers.put(traffic, new Dispatcher(() -> borrow(traffic), settings, bySlot));
         }

@@ -21,10 +21,14 @@ final class WriteConnections {
     /** Callers wait here instead of in the pool, which interrupts its waiting threads when a reconnect closes it. */
     private final Semaphore connections;
 
+    private final String checkScript;
     private final long maxWaitNanos;
     private volatile long lastReply = System.nanoTime() - RECENT_NANOS;
 
-    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings) {
+    /** @param bySlot whether the node may be a shard, whose replicas redirect commands */
+    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
+        // A replica rejects a script that declares flags without no-writes.
+        this.checkScript = bySlot ? "return 1" : "#!lua flags=allow-oom\nreturn 1";
         this.pool = pool;
         this.permits = new Semaphore(Math.max(1, settings.maxConnections() * 3 / 4));
         this.connections = new Semaphore(settings.maxConnections());
@@ -72,11 +76,15 @@ final class WriteConnections {
         lastReply = System.nanoTime();
     }
 
-    private static void check(Connection connection) {
+    private void check(Connection connection) {
         try {
             connection.executeCommand(
-                    new CommandArguments(Command.EVAL).add("return 1").add(0));
+                    new CommandArguments(Command.EVAL).add(checkScript).add(0));
         } catch (JedisDataException e) {
+            if (Failure.isNodeUnusable(e)) {
+                // A former primary is about to close its connections.
+                throw new NotSentException(e.getMessage(), e);
+            }
             // A proxy may reject a script without keys. The connection works, and the command gets its own reply.
         } catch (JedisConnectionException e) {
             throw new NotSentException(e.getMessage(), e);

@@ -1,0 +1,25 @@
+package io.redtier.runtime.redis;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redtier.testredis.RedisServers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
+
+class FormerPrimaryIT {
+    @Test
+    void getsNoCommandThatCannotBeRepeated() throws IOException {
+        ConnectionSettings settings = new ConnectionSettings(Path.of("none"), Duration.ofSeconds(10), 1, true);
+        try (RedisServers servers = new RedisServers();
+                Jedis replica = servers.replicaOf(servers.primary()).connect()) {
+            NodeCalls calls = new NodeCalls(replica::getConnection, settings, false);
+
+            assertThatThrownBy(() -> calls.borrow(Traffic.AWAITED))
+                    .isInstanceOf(NotSentException.class)
+                    .hasMessageStartingWith("READONLY");
+        }
+    }
+}
