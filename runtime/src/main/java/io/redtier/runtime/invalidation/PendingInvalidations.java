@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -37,8 +38,12 @@ public final class PendingInvalidations implements AutoCloseable {
 
     /** Carries out invalidations. */
     public interface Sender {
-        /** @throws RedisUnavailableException unless Redis has confirmed all targets */
-        void send(String cache, List<Target> targets);
+        /**
+         * Returns the targets that Redis has confirmed.
+         *
+         * @throws RedisUnavailableException if no other target can succeed either
+         */
+        List<Target> send(String cache, List<Target> targets);
     }
 
     public PendingInvalidations(MeterRegistry registry, Sender sender) {
@@ -86,7 +91,7 @@ public final class PendingInvalidations implements AutoCloseable {
     private void sendAll(String cache, PendingSet set) {
         try {
             List<Target> targets = set.targets();
-            // A shard that stays down must not keep the same targets from being tried.
+            // A target that always fails must not keep the same targets from being tried.
             Collections.shuffle(targets);
             for (int from = 0; from < targets.size(); from += BATCH) {
                 send(cache, set.beginRepetition(targets.subList(from, Math.min(targets.size(), from + BATCH))));
@@ -99,12 +104,11 @@ public final class PendingInvalidations implements AutoCloseable {
     }
 
     private void send(String cache, PendingSet.Attempt attempt) {
-        boolean confirmed = false;
+        Set<Target> confirmed = Set.of();
         try {
-            sender.send(cache, attempt.targets());
-            confirmed = true;
+            confirmed = Set.copyOf(sender.send(cache, attempt.targets()));
         } finally {
-            attempt.end(confirmed);
+            attempt.end(confirmed::contains);
         }
     }
 

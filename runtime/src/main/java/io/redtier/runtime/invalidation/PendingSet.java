@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -219,6 +220,10 @@ public final class PendingSet {
 
         /** Must be called exactly once. */
         public void end(boolean succeeded) {
+            end(target -> succeeded);
+        }
+
+        void end(Predicate<Target> succeeded) {
             if (covered.isEmpty()) {
                 return;
             }
@@ -227,7 +232,10 @@ public final class PendingSet {
                     entry.runningPuts -= role == Role.PUT ? 1 : 0;
                     // An entry stays while it is being repeated, so that a put finds it and waits.
                     boolean removable = role == Role.REPETITION || entry.repetition.isDone();
-                    if (succeeded && removable && entry.failedAt <= beganAt && entry.equals(entries.get(target))) {
+                    if (succeeded.test(target)
+                            && removable
+                            && entry.failedAt <= beganAt
+                            && entry.equals(entries.get(target))) {
                         remove(target);
                     }
                 });

@@ -173,11 +173,18 @@ public final class TagLog {
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
     }
 
-    /** As {@link #invalidate} for at most one call's tags. Runs in the caller's thread, so it also works at shutdown. */
-    void invalidateNow(Map<String, CacheEntry> caches, long[] hashes) {
+    /**
+     * As {@link #invalidate} for at most one call's tags. Runs in the caller's thread, so it also works at shutdown.
+     *
+     * @param cache the only cache whose generation is written, because the others may be on a shard that is down
+     */
+    void invalidateNow(Map<String, CacheEntry> caches, String cache, long[] hashes) {
         TagCalls.Call logged = TagCalls.invalidate(caches, hashes, index.position(), seen.get());
         invalidated(hashes, (List<?>) redis.eval(scriptCall(LOG, logged), Repeat.SAFE));
-        TagCalls.generations(caches).forEach(call -> redis.eval(scriptCall(GENERATION, call), Repeat.SAFE));
+        if (caches.containsKey(cache)) {
+            TagCalls.generations(Map.of(cache, caches.get(cache)))
+                    .forEach(call -> redis.eval(scriptCall(GENERATION, call), Repeat.SAFE));
+        }
     }
 
     private void invalidated(long[] hashes, List<?> reply) {

@@ -126,7 +126,7 @@ public final class TagLogs implements AutoCloseable {
         Predicate<CacheEntry> sameLog = other ->
                 other.cluster().equals(own.cluster()) && other.keyPrefix().equals(own.keyPrefix());
         TagLog log = of(active.redis(own.cluster()), own.keyPrefix());
-        groups(caches, sameLog).forEach(group -> log.invalidateNow(group, hashes));
+        groups(caches, sameLog).forEach(group -> log.invalidateNow(group, cache, hashes));
     }
 
     private boolean failed(Map<String, CacheEntry> caches, long[] hashes, Throwable cause) {

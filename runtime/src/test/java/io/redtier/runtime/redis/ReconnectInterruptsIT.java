@@ -66,6 +66,7 @@ class ReconnectInterruptsIT {
                 Thread.currentThread().interrupt();
                 throw new RedisUnavailableException(Documents.CLUSTER, "the pool is closed", null);
             }
+            return targets;
         })) {
             PendingSet set = pending.of("products");
             set.add(Documents.writeBehind(1), Target.keys(List.of("7")), null);
