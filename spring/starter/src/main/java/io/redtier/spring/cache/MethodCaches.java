@@ -56,6 +56,13 @@ final class MethodCaches {
         return typed;
     }
 
+    /** Returns a cache that records its evictions if it is Redtier's, and any other unchanged. */
+    static Cache recordingIn(ReactiveEvictions evictions, Cache cache) {
+        boolean deferred = cache.getClass().getName().equals(TRANSACTION_AWARE);
+        Cache target = deferred ? targetOf(cache) : cache;
+        return target instanceof PolicyCache own ? own.recordingIn(evictions, deferred) : cache;
+    }
+
     private static Cache targetOf(Cache decorator) {
         return (Cache) ReflectionUtils.invokeMethod(
                 ReflectionUtils.findMethod(decorator.getClass(), "getTargetCache"), decorator);

@@ -50,6 +50,23 @@ class PolicyCache implements Cache {
                 : new PolicyCache(name, manager, typed, deferred);
     }
 
+    /** Returns this cache for one call of a reactive method that evicts. */
+    PolicyCache recordingIn(ReactiveEvictions evictions, boolean deferredWrites) {
+        return new PolicyCache(name, manager, objects, transactionAware || deferredWrites) {
+            @Override
+            Runnable beginEviction(Object key) {
+                Runnable eviction = super.beginEviction(key);
+                evictions.add(new Evicted(name, key), LaterPuts.watch(manager.redtier(), name, key), eviction);
+                return eviction;
+            }
+        };
+    }
+
+    /** Returns the action that evicts a key, or all keys for {@link LaterPuts#ANY_KEY}. */
+    Runnable beginEviction(Object key) {
+        return LaterPuts.ANY_KEY.equals(key) ? objects::clear : () -> objects.evict(SpringKeys.of(key));
+    }
+
     ObjectCache objects() {
         return objects;
     }
@@ -120,22 +137,27 @@ class PolicyCache implements Cache {
     @Override
     public void put(Object key, Object value) {
         write(objects.preparePut(SpringKeys.of(key), unwrapped(value)), NOTHING);
-        Transactions.cancelEviction(new Evicted(name, key));
+        cancelEviction(key);
     }
 
     @Override
     public ValueWrapper putIfAbsent(Object key, Object value) {
         Lookup<Object> existing = objects.putIfAbsent(SpringKeys.of(key), unwrapped(value));
         if (existing == null) {
-            Transactions.cancelEviction(new Evicted(name, key));
+            cancelEviction(key);
         }
         return wrapped(existing);
+    }
+
+    private void cancelEviction(Object key) {
+        Transactions.cancelEviction(new Evicted(name, key));
+        LaterPuts.report(manager.redtier(), name, key);
     }
 
     @Override
     public void evict(Object key) {
         if (transactionAware) {
-            write(() -> objects.evict(SpringKeys.of(key)), NOTHING);
+            write(beginEviction(key), NOTHING);
         } else {
             evictIfPresent(key);
         }
@@ -144,14 +166,14 @@ class PolicyCache implements Cache {
     /** Evicts immediately, and again after a transaction. False says that it is unknown whether there was an entry. */
     @Override
     public boolean evictIfPresent(Object key) {
-        Transactions.evictTwice(new Evicted(name, key), () -> objects.evict(SpringKeys.of(key)));
+        Transactions.evictTwice(new Evicted(name, key), beginEviction(key));
         return false;
     }
 
     @Override
     public void clear() {
         if (transactionAware) {
-            write(objects::clear, NOTHING);
+            write(beginEviction(LaterPuts.ANY_KEY), NOTHING);
         } else {
             invalidate();
         }
@@ -160,7 +182,7 @@ class PolicyCache implements Cache {
     /** Clears immediately, and again after a transaction. False says that it is unknown whether there were entries. */
     @Override
     public boolean invalidate() {
-        Transactions.evictTwice(name, objects::clear);
+        Transactions.evictTwice(name, beginEviction(LaterPuts.ANY_KEY));
         return false;
     }
 

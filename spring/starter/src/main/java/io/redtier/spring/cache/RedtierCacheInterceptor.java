@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
@@ -20,8 +21,8 @@ import reactor.core.publisher.Mono;
  * manager and key generator the application has configured, and leaves caches of other providers as they are.
  */
 final class RedtierCacheInterceptor extends CacheInterceptor {
-    /** The reads of the innermost intercepted call, while Spring resolves its caches. */
-    private static final ThreadLocal<List<CachedCall>> READS = new ThreadLocal<>();
+    /** The innermost intercepted call, while Spring resolves its caches. */
+    private static final ThreadLocal<Call> CALL = new ThreadLocal<>();
 
     private static final ClassValue<Boolean> IS_REACTIVE = new ClassValue<>() {
         @Override
@@ -31,6 +32,12 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
     };
 
     private final transient MethodCaches methods = new MethodCaches();
+
+    private static final class Call {
+        final List<CachedCall> reads = new ArrayList<>(1);
+        /** Null unless the method is reactive and evicts. */
+        ReactiveEvictions evictions;
+    }
 
     /** Takes over the configuration of the standard interceptor, without creating its beans early. */
     RedtierCacheInterceptor(CacheInterceptor standard) {
@@ -46,10 +53,20 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
     protected Collection<? extends Cache> getCaches(
             CacheOperationInvocationContext<CacheOperation> context, CacheResolver resolver) {
         List<Cache> caches = methods.forCall(super.getCaches(context, resolver), context);
-        List<CachedCall> reads = READS.get();
+        Call call = CALL.get();
+        if (call == null) {
+            return caches;
+        }
+        if (context.getOperation() instanceof CacheEvictOperation && ReactiveEvictions.appliesTo(context.getMethod())) {
+            if (call.evictions == null) {
+                call.evictions = new ReactiveEvictions();
+            }
+            caches.replaceAll(cache -> MethodCaches.recordingIn(call.evictions, cache));
+        }
+        List<CachedCall> reads = call.reads;
         CachedCall previous = null;
         for (Cache cache : caches) {
-            if (reads != null && cache instanceof CachedCall read) {
+            if (cache instanceof CachedCall read) {
                 read.follow(reads.isEmpty() ? null : reads.get(reads.size() - 1));
                 reads.add(read);
                 if (previous != null) {
@@ -63,9 +80,10 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
 
     @Override
     protected Object execute(CacheOperationInvoker invoker, Object target, Method method, Object[] arguments) {
-        List<CachedCall> outer = READS.get();
-        List<CachedCall> reads = new ArrayList<>(1);
-        READS.set(reads);
+        Call outer = CALL.get();
+        Call call = new Call();
+        List<CachedCall> reads = call.reads;
+        CALL.set(call);
         Object result;
         try {
             result = super.execute(() -> invoke(invoker, reads), target, method, arguments);
@@ -73,7 +91,10 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
             end(reads);
             throw e;
         } finally {
-            READS.set(outer);
+            CALL.set(outer);
+        }
+        if (call.evictions != null) {
+            result = call.evictions.attachTo(result, method, target);
         }
         return reads.isEmpty() ? result : endingAfter(result, method, () -> end(reads));
     }

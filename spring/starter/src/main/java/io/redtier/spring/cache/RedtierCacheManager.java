@@ -40,6 +40,10 @@ public final class RedtierCacheManager implements CacheManager {
                 name, key -> new PolicyCache(name, this, objects(name, Object.class), transactionAware));
     }
 
+    Redtier redtier() {
+        return redtier;
+    }
+
     ObjectCache objects(String name, Type type) {
         return redtier.objectCaches().get(name, type, loader);
     }

@@ -26,9 +26,10 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         if (templates == null) {
             return call.proceed();
         }
-        Supplier<Execution> executions = () -> new Invalidation(redtier, templates, call.getArguments());
+        ReactiveEvictions repeated = new ReactiveEvictions();
+        Supplier<Execution> executions = () -> new Invalidation(redtier, templates, call.getArguments(), repeated);
         if (DeferredCalls.isSuspending(call.getMethod())) {
-            return DeferredCalls.aroundCall(call, executions);
+            return repeated.attachTo(DeferredCalls.aroundCall(call, executions), call.getMethod(), call.getThis());
         }
         Object result;
         try {
@@ -42,7 +43,7 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         }
         Object deferred = DeferredCalls.aroundResult(call.getMethod(), result, executions);
         if (deferred != null) {
-            return deferred;
+            return repeated.attachTo(deferred, call.getMethod(), call.getThis());
         }
         invalidate(templates.evaluateValid(call.getArguments(), result));
         return result;
@@ -58,7 +59,8 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
     /** An exception does not imply a rollback: Spring commits after a checked exception, and with noRollbackFor. */
     private void invalidateAfter(Throwable failure, TagTemplates templates, Object[] arguments) {
         if (!CallingThread.mayBlock()) {
-            CompletionStage<?> unused = new Invalidation(redtier, templates, arguments).endAfter(failure);
+            CompletionStage<?> unused =
+                    new Invalidation(redtier, templates, arguments, new ReactiveEvictions()).endAfter(failure);
             return;
         }
         try {
@@ -84,10 +86,13 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
         private final Supplier<Redtier> redtier;
         private final TagTemplates templates;
         private final Object[] arguments;
+        private final ReactiveEvictions repeated;
         private final boolean usesResults;
         private final Queue<Object> results = new ConcurrentLinkedQueue<>();
 
-        Invalidation(Supplier<Redtier> redtier, TagTemplates templates, Object[] arguments) {
+        Invalidation(
+                Supplier<Redtier> redtier, TagTemplates templates, Object[] arguments, ReactiveEvictions repeated) {
+            this.repeated = repeated;
             this.redtier = redtier;
             this.templates = templates;
             this.arguments = arguments;
@@ -103,7 +108,10 @@ record TagInvalidationAdvice(TaggedMethods methods, Supplier<Redtier> redtier) i
 
         @Override
         public CompletionStage<?> end() {
-            return redtier.get().invalidateTagsAsync(templates.evaluateValid(arguments, results));
+            Redtier library = redtier.get();
+            List<String> tags = templates.evaluateValid(arguments, results);
+            repeated.add(tags, LaterPuts.watchTagged(library), () -> library.invalidateTags(tags));
+            return library.invalidateTagsAsync(tags);
         }
     }
 }
