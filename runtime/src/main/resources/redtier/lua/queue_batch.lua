@@ -8,12 +8,13 @@
 --   may be repeated in ms, or empty, 5 channel of events, 6 visibility timeout in ms, 7 bytes after which no further job is begun,
 --   8 token of a new claim, or empty, 9 free workers, including those for the jobs to begin, 10 how many more jobs to reserve ahead,
 --   11 how long to reserve jobs for free workers in ms, 12 `scan` of queue_take, or empty, 13 token of an earlier claim whose
---   reply was lost, or empty; then entry, token and event of each finished job, and entry and token of each job to begin
+--   reply was lost, or empty, 14 the caller's name for queue_idle, or empty, 15 how many jobs the caller is running;
+--   then entry, token and event of each finished job, and entry and token of each job to begin
 -- Reply {what queue_end returns, what queue_attempt returns}, and if the call has looked for jobs: {entry, id for each reserved
---   job}, how many jobs the free workers needed, ms until the next scan is useful or -1 if that is unknown
+--   job}, how many jobs the free workers needed, ms until the next scan is useful or -1 if that is unknown, 1 if the caller stands by
 -- Safe to repeat without a new claim. The next claim may take back what a claim has reserved.
 local ready, leases = KEYS[1], KEYS[2]
-local finished, reserved, key, argument = {}, {}, 4, 14
+local finished, reserved, key, argument = {}, {}, 4, 16
 for i = 1, tonumber(ARGV[1]) do
   finished[i] = {KEYS[key], ARGV[argument], ARGV[argument + 1], ARGV[argument + 2]}
   key, argument = key + 1, argument + 3
@@ -66,4 +67,8 @@ end
 if scored[1] then
   redis.call('ZADD', leases, unpack(scored))
 end
-return {ended, attempts, taken, needed, more and 0 or next_due}
+local stands_by = ARGV[14] ~= '' and queue_idle(KEYS[3], ARGV[14], #taken < 2 * needed and tonumber(ARGV[15]) or nil, now)
+if stands_by and next_due > 0 then
+  next_due = -1
+end
+return {ended, attempts, taken, needed, more and 0 or next_due, stands_by and 1 or 0}

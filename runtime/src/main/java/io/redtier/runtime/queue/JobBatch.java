@@ -30,8 +30,8 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
     private static final Duration REPEATED_FOR = Duration.ofMinutes(2);
 
     private static final byte[] EMPTY = {};
-    private static final Script BATCH =
-            Script.load("queue_clock", "queue_end", "queue_group", "queue_attempt", "queue_take", "queue_batch");
+    private static final Script BATCH = Script.load(
+            "queue_clock", "queue_end", "queue_group", "queue_attempt", "queue_take", "queue_idle", "queue_batch");
 
     /** A job whose handler has succeeded, with the event that announces this. */
     record Completion(Reserved job, byte[] event) {}
@@ -45,8 +45,14 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
      * @param scan  whether to look for jobs that have timed out
      * @param lost  the token of an earlier claim whose reply was lost; else empty
      */
-    record Claim(String token, int free, int ahead, boolean scan, String lost) {
-        static final Claim NONE = new Claim("", 0, 0, false, "");
+    record Claim(String token, int free, int ahead, boolean scan, String lost, Instance instance) {
+        static final Claim NONE = new Claim("", 0, 0, false, "", Instance.UNLISTED);
+    }
+
+    /** The caller's entry in the queue's idle list, with the number of jobs that the caller is running. */
+    record Instance(String name, int running) {
+        /** A caller that receives no wake-ups. */
+        static final Instance UNLISTED = new Instance("", 0);
     }
 
     /**
@@ -54,8 +60,9 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
      *
      * @param needed         how many of the first jobs are for free workers; more than there are if the queue is empty
      * @param nextScanMillis when a scan will find jobs; -1 if that is unknown
+     * @param standby        whether the caller is idle, and other instances listen for new jobs
      */
-    record Reservation(List<Reserved> jobs, int needed, long nextScanMillis) {}
+    record Reservation(List<Reserved> jobs, int needed, long nextScanMillis, boolean standby) {}
 
     /**
      * The outcome of a batch.
@@ -115,7 +122,7 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
 
     private List<byte[]> arguments(Site site, boolean forgets) {
         long visibilityMillis = site.policy().visibilityTimeout().toMillis();
-        List<byte[]> arguments = new ArrayList<>(13 + 3 * completions.size() + 2 * reserved.size());
+        List<byte[]> arguments = new ArrayList<>(15 + 3 * completions.size() + 2 * reserved.size());
         Collections.addAll(
                 arguments,
                 bytes(completions.size()),
@@ -130,7 +137,9 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
                 bytes(claim.ahead()),
                 bytes(Math.min(visibilityMillis, LONGEST_RESERVATION.toMillis())),
                 claim.scan() ? bytes(GRACE.toMillis()) : EMPTY,
-                bytes(claim.lost()));
+                bytes(claim.lost()),
+                bytes(claim.instance().name()),
+                bytes(claim.instance().running()));
         for (Completion completion : completions) {
             Collections.addAll(
                     arguments,
@@ -163,6 +172,6 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
         for (int i = 0; i < taken.size(); i += 2) {
             jobs.add(new Reserved(text(taken.get(i)), claim.token(), text(taken.get(i + 1))));
         }
-        return new Reservation(jobs, Math.toIntExact((Long) reply.get(3)), (Long) reply.get(4));
+        return new Reservation(jobs, Math.toIntExact((Long) reply.get(3)), (Long) reply.get(4), isOne(reply.get(5)));
     }
 }

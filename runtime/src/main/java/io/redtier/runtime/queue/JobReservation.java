@@ -2,6 +2,7 @@ package io.redtier.runtime.queue;
 
 import io.redtier.runtime.queue.JobBatch.Claim;
 import io.redtier.runtime.queue.JobBatch.Completion;
+import io.redtier.runtime.queue.JobBatch.Instance;
 import io.redtier.runtime.queue.JobBatch.Reservation;
 import io.redtier.runtime.queue.QueueStore.Reserved;
 import java.time.Duration;
@@ -28,6 +29,11 @@ final class JobReservation {
     /** Whether the last claim found too few jobs, and none was announced since. */
     private boolean drained;
 
+    private Instance instance = Instance.UNLISTED;
+    /** Whether the queue's idle list may name this instance. */
+    private boolean listed;
+
+    private boolean standby;
     private boolean awaitsReply;
     private long planned;
     private long nextScan;
@@ -42,6 +48,25 @@ final class JobReservation {
     /** Notes that jobs may have been added. */
     void expectJobs() {
         drained = false;
+    }
+
+    /** Makes the next claims maintain this entry of the queue's idle list. */
+    void claimAs(Instance entry) {
+        instance = entry;
+    }
+
+    /** Undoes {@link #claimAs}. Returns whether the idle list may still have the entry. */
+    boolean withdraw() {
+        boolean wasListed = listed;
+        instance = Instance.UNLISTED;
+        listed = false;
+        standby = false;
+        return wasListed;
+    }
+
+    /** Returns whether the last claim found that other instances listen for new jobs. */
+    boolean standsBy() {
+        return standby;
     }
 
     int size() {
@@ -85,7 +110,7 @@ final class JobReservation {
         if (mayFindJobs) {
             // A scan takes these jobs anew.
             ahead.removeIf(job -> scan && now - job.since() >= JobBatch.GRACE.toNanos());
-            claim = new Claim(Tokens.next(), free, Math.max(0, mostAhead - ahead.size()), scan, unanswered);
+            claim = new Claim(Tokens.next(), free, Math.max(0, mostAhead - ahead.size()), scan, unanswered, instance);
             unanswered = claim.token();
         }
         planned = now;
@@ -111,6 +136,8 @@ final class JobReservation {
         }
         unanswered = "";
         drained = jobs.size() < reservation.needed();
+        listed = drained && !instance.equals(Instance.UNLISTED);
+        standby = reservation.standby();
         scheduleScan(batch.claim().scan(), reservation.nextScanMillis());
     }
 

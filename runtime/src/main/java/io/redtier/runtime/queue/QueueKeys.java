@@ -38,6 +38,11 @@ record QueueKeys(String base) {
         return base + ":job:" + id;
     }
 
+    /** Returns the channel that wakes all instances that stand by. */
+    String wake() {
+        return base + ":wake";
+    }
+
     /** The channel of events. */
     String events() {
         return base + ":events";

@@ -35,6 +35,7 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     private static final Script ADD = timed("queue_add");
     private static final Script FAIL = timed("queue_fail");
     private static final Script EXTEND = timed("queue_extend");
+    private static final Script LEAVE = Script.load("queue_idle", "queue_leave");
     private static final Script STATS = Script.load("queue_stats");
 
     private static Script timed(String... names) {
@@ -89,6 +90,19 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
     /** Channel that announces new work. */
     Topic wakeUps() {
         return new Topic(redis, keys.base());
+    }
+
+    Topic standbyWakeUps() {
+        return new Topic(redis, keys.wake());
+    }
+
+    Topic wakeUpsOf(String instance) {
+        return new Topic(redis, keys.wake() + ":" + instance);
+    }
+
+    /** Removes an instance from the idle list, and wakes its successor. */
+    void leaveIdleList(String instance) {
+        redis.eval(LEAVE, List.of(keys.meta()), List.of(bytes(instance)), Repeat.SAFE);
     }
 
     Topic events() {

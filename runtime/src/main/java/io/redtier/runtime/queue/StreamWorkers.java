@@ -158,8 +158,8 @@ public final class StreamWorkers<T> implements Workers {
                 (previous, reservation) -> send(previous, reservation, open ? Intake.OPEN : Intake.CLOSED));
         if (!open || sender.unfinished() + current.size() >= site.policy().workers()) {
             signals.stop();
-        } else if (signals.listen(site.store().wakeUps())) {
-            current.expectJobs();
+        } else {
+            signals.listen(site.store(), current, sender.unfinished());
         }
         Intake intake = !open ? Intake.CLOSED : places.areNone() ? Intake.EAGER : Intake.YIELDING;
         return Math.min(pause, send(site, current, intake));

@@ -64,7 +64,10 @@ class JobBatchIT {
     }
 
     private Reserved reserve(int free, int ahead) {
-        return new JobBatch(List.of(), List.of(), new Claim(Tokens.next(), free, ahead, false, ""))
+        return new JobBatch(
+                        List.of(),
+                        List.of(),
+                        new Claim(Tokens.next(), free, ahead, false, "", JobBatch.Instance.UNLISTED))
                 .send(site)
                 .reservation()
                 .jobs()

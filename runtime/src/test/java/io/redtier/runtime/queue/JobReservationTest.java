@@ -25,7 +25,8 @@ class JobReservationTest {
         int needed = batch.claim().free() - batch.reserved().size();
         reservation.replied(
                 batch,
-                new JobBatch.Reply(List.of(), List.of(), new JobBatch.Reservation(jobs, needed, nextScanMillis)));
+                new JobBatch.Reply(
+                        List.of(), List.of(), new JobBatch.Reservation(jobs, needed, nextScanMillis, false)));
         batch.reserved().forEach(job -> reservation.started());
     }
 
