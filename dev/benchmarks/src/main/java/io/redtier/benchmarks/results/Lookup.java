@@ -1,6 +1,7 @@
 package io.redtier.benchmarks.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,23 @@ final class Lookup {
 
     /** Returns a field of the result with this {@linkplain Run#key key}. */
     double number(String benchmark, String key, String field) {
+        return find(benchmark, key, field).get(field).asDouble();
+    }
+
+    /** Returns a field's median, and its lowest and highest value if they were stored. */
+    List<Double> spread(String benchmark, String key, String field) {
+        JsonNode result = find(benchmark, key, field);
+        List<Double> values = new ArrayList<>(List.of(result.get(field).asDouble()));
+        result.path(field + "Range").forEach(value -> values.add(value.asDouble()));
+        return values;
+    }
+
+    private JsonNode find(String benchmark, String key, String field) {
         for (Run run : runs.getOrDefault(benchmark, List.of())) {
             for (JsonNode result : run.results()) {
                 if (Run.key(result).equals(key) && result.path(field).isNumber()) {
                     dates.add(run.date() + (run.machine().contains("busy host") ? " on a busy host" : ""));
-                    return result.get(field).asDouble();
+                    return result;
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.redtier.benchmarks.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +37,7 @@ record Run(String command, String commit, String date, String machine, String me
                 .collect(Collectors.joining(" / "));
     }
 
-    /** Returns each result from the repetition in which its value was the median. */
+    /** Returns each result from the repetition in which its value was the median, with the ranges of a comparison. */
     static List<JsonNode> medians(List<List<JsonNode>> repetitions) {
         return repetitions.get(0).stream()
                 .map(result -> repetitions.stream()
@@ -44,8 +45,23 @@ record Run(String command, String commit, String date, String machine, String me
                         .filter(other -> key(other).equals(key(result)))
                         .sorted(Comparator.comparingDouble(Run::value))
                         .toList())
-                .map(sorted -> sorted.get(sorted.size() / 2))
+                .map(Run::median)
                 .toList();
+    }
+
+    private static JsonNode median(List<JsonNode> sorted) {
+        ObjectNode median = sorted.get(sorted.size() / 2).deepCopy();
+        if (sorted.size() > 1 && median.has("ratio")) {
+            for (String field : List.of("ratio", "opsPerSecond")) {
+                List<JsonNode> values = sorted.stream()
+                        .map(result -> result.get(field))
+                        .sorted(Comparator.comparingDouble(JsonNode::asDouble))
+                        .toList();
+                median.set(field, values.get(values.size() / 2));
+                median.putArray(field + "Range").add(values.get(0)).add(values.get(values.size() - 1));
+            }
+        }
+        return median;
     }
 
     private static double value(JsonNode result) {

@@ -5,7 +5,6 @@ import java.math.MathContext;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** The selected results that README.md and docs/performance.md show. */
 final class Summaries {
@@ -36,46 +35,9 @@ final class Summaries {
     }
 
     private String headline() {
-        String decisions = "limiter-peers / Bucket4j / 64";
-        String hits = "cache-hit / the same through Lettuce / 64";
-        String cached = "sidecar-near-cached-unlimited-nginx / nginx / 32";
-        return header("Measurement", "Redtier", "Comparison")
-                + row(
-                        "Rate-limit decisions, 64 threads",
-                        rate("library", decisions) + "/s",
-                        times("library", decisions) + " Bucket4j, "
-                                + times("library", "limiter-peers / Redisson RRateLimiter / 64") + " Redisson")
-                + row(
-                        "Cache hits, 64 threads",
-                        rate("library", hits) + "/s",
-                        times("library", hits) + " Lettuce, "
-                                + times("library", "cache-hit / the same through Valkey GLIDE / 64") + " Valkey GLIDE")
-                + limitedRow()
-                + row(
-                        "Responses from the sidecar's memory, without a rate limit",
-                        rate("sidecar", cached) + "/s",
-                        times("sidecar", cached) + " nginx")
-                + row(
-                        "Pause in writes after a primary is killed",
-                        pause("Sentinel" + KILL) + " in Sentinel mode, " + pause("Cluster" + KILL) + " in Cluster mode",
-                        "");
-    }
-
-    /** Compares with the peers that share their limits. Their programs are optional, so a run may lack them. */
-    private String limitedRow() {
-        String label = "Requests through the sidecar, with a rate limit";
-        String lua = "sidecar-shared-limit / nginx with Lua and Redis / 32";
-        String traefik = "sidecar-shared-limit / Traefik with Redis / 32";
-        String local = "sidecar-shared-limit / nginx / 32";
-        if (!Stream.of(lua, traefik, local).allMatch(key -> results.has("sidecar", key))) {
-            String limited = "sidecar-limited-nginx / nginx / 32";
-            return row(label, rate("sidecar", limited) + "/s", times("sidecar", limited) + " nginx");
-        }
-        return row(
-                label + " for 10,000 subjects",
-                rate("sidecar", lua) + "/s",
-                times("sidecar", lua) + " nginx with Lua and Redis, " + times("sidecar", traefik)
-                        + " Traefik with Redis, " + times("sidecar", local) + " nginx without shared limits");
+        return new HeadlineTable(results).render() + "\nAfter a primary is killed, writes pause for "
+                + pause("Sentinel" + KILL) + " in Sentinel mode, and for " + pause("Cluster" + KILL)
+                + " in Cluster mode.\n";
     }
 
     private String operator() {
@@ -188,7 +150,7 @@ final class Summaries {
     }
 
     private String times(String benchmark, String key) {
-        return rounded(ratio(benchmark, key), 2) + " times";
+        return HeadlineTable.factor(ratio(benchmark, key)) + " times";
     }
 
     private String rate(String benchmark, String key) {
@@ -211,16 +173,16 @@ final class Summaries {
         return Math.round(cores * 1000) + "m";
     }
 
-    private static String rounded(double value, int significantDigits) {
+    static String rounded(double value, int significantDigits) {
         return new DecimalFormat("#,##0.####", DecimalFormatSymbols.getInstance(Locale.ROOT))
                 .format(BigDecimal.valueOf(value).round(new MathContext(significantDigits)));
     }
 
-    private static String header(String... cells) {
+    static String header(String... cells) {
         return row(cells) + "|---".repeat(cells.length) + "|\n";
     }
 
-    private static String row(String... cells) {
+    static String row(String... cells) {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 }

@@ -96,6 +96,30 @@ class PublishedResultsTest {
         assertThatThrownBy(() -> Pages.filled(page, Map.of())).hasMessageContaining("add <!-- /figures -->");
     }
 
+    @Test
+    void headlineNamesTheClosestPeerAndShowsARangeWhereRunsDiffer() throws IOException {
+        List<String> outputs = new ArrayList<>();
+        for (double ratio : new double[] {1.13, 0.95, 1.1}) {
+            outputs.add(list(
+                    comparison("limiter-peers", "Bucket4j", 3, 1000),
+                    comparison("limiter-peers", "GET+SET script through Lettuce", ratio, 1000),
+                    comparison("network-limiter-peers", "Bucket4j", 2 + ratio, (int) (100 * ratio)),
+                    comparison("network-limiter-peers", "GET+SET script through Lettuce", 4, 100)));
+        }
+        publish("first", outputs.toArray(String[]::new));
+        Lookup results =
+                new Lookup(Map.of("network", new ResultFiles(checkout).read().get("example")));
+
+        assertThat(new HeadlineTable(results).render())
+                .contains(
+                        "| 1,000/s; 0.95 to 1.13 times a minimal script through Lettuce | 95 to 110/s; 3.1 times Bucket4j |");
+    }
+
+    private static String comparison(String name, String peer, double ratio, int rate) {
+        return "{\"name\": \"%s\", \"peer\": \"%s\", \"ratio\": %s, \"threads\": 64, \"opsPerSecond\": %s}"
+                .formatted(name, peer, ratio, rate);
+    }
+
     private static String figure(String name, int value) {
         return "{\"name\": \"%s\", \"value\": %s, \"unit\": \"s\", \"met\": null}".formatted(name, value);
     }
