@@ -10,6 +10,11 @@ bench() {
     reaction) shift && bench_reaction "$@" ;;
     idle) shift && bench_idle "$@" ;;
     sidecar) shift && bench_sidecar "$@" ;;
+    network)
+      # shellcheck source=dev/cli/bench-network.sh
+      . "$ROOT/dev/cli/bench-network.sh"
+      shift && bench_network "$@"
+      ;;
     api) shift && bench_api "$@" ;;
     gateway) shift && bench_gateway "$@" ;;
     size) shift && bench_size "$@" ;;

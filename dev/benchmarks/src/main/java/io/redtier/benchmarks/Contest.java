@@ -53,6 +53,11 @@ public final class Contest {
         return this;
     }
 
+    /** Runs each contestant with few threads. Many busy threads would leave the JIT compiler little CPU time. */
+    public void compile(Duration turn) {
+        contestants.values().forEach(operation -> Load.run(operation, 4, turn));
+    }
+
     /** Warms up and measures all. */
     public Contest run(Effort effort) {
         warmUp(effort.warmUp());
@@ -130,5 +135,10 @@ public final class Contest {
 
         /** For figures to quote. */
         public static final Effort FULL = new Effort(Duration.ofSeconds(2), 25, Duration.ofMillis(500));
+
+        /** Returns a shorter effort, for contestants that an earlier contest has warmed up. */
+        public Effort whenWarm() {
+            return new Effort(warmUp.dividedBy(3), (rounds + 1) / 2, slice);
+        }
     }
 }

@@ -42,6 +42,16 @@ public final class RedisProcess implements AutoCloseable {
         awaitAnswer();
     }
 
+    private RedisProcess(Process process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /** Returns the same server behind the port of a proxy. */
+    RedisProcess through(int proxyPort) {
+        return new RedisProcess(process, proxyPort);
+    }
+
     /** A port of the loopback address that nobody has. */
     public static int freePort() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
@@ -142,12 +152,18 @@ public final class RedisProcess implements AutoCloseable {
                     },
                     threads,
                     time);
+            return scriptCalls() / runs.doubleValue();
+        }
+    }
+
+    /** Returns the number of script calls since the statistics were reset. */
+    public double scriptCalls() {
+        try (Jedis redis = connect()) {
             return redis.info("commandstats")
-                            .lines()
-                            .filter(line -> line.startsWith("cmdstat_eval"))
-                            .mapToDouble(line -> Double.parseDouble(line.replaceAll(".*:calls=([0-9]+),.*", "$1")))
-                            .sum()
-                    / runs.doubleValue();
+                    .lines()
+                    .filter(line -> line.startsWith("cmdstat_eval"))
+                    .mapToDouble(line -> Double.parseDouble(line.replaceAll(".*:calls=([0-9]+),.*", "$1")))
+                    .sum();
         }
     }
 

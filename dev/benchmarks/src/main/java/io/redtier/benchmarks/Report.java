@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Collects results, prints them as they come, and writes them. Not thread-safe. */
 public final class Report {
@@ -43,6 +44,16 @@ public final class Report {
     /** Notes how {@code ours} did against {@code peer} in a contest that has run. */
     public void add(String name, Contest contest, String ours, String peer, Double goal) {
         add(name, contest.ratio(ours, peer), goal, peer, contest, ours);
+    }
+
+    /** Prints a contest, and notes the ratio to each other contestant under the contest's name. Goals are by peer. */
+    public void addAll(Contest contest, String ours, Map<String, Double> goals) {
+        raw(contest);
+        for (String peer : contest.names()) {
+            if (!peer.equals(ours)) {
+                add(contest.name(), contest, ours, peer, goals.get(peer));
+            }
+        }
     }
 
     /** Notes a ratio of another figure. */

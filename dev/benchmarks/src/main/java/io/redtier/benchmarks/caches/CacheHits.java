@@ -10,6 +10,7 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Redtier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 import redis.clients.jedis.RedisClient;
 
 /** Reads of 10 000 products that are all in Redis, by the library and by bare calls. */
@@ -22,7 +23,6 @@ public final class CacheHits {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final String[] ids = new String[ENTRIES];
     private final byte[][] keys = new byte[ENTRIES][];
 
     /** Stores the products, for both. */
@@ -30,7 +30,6 @@ public final class CacheHits {
         Cache<Product> cache = redtier.cache("products", Product.class);
         for (int i = 0; i < ENTRIES; i++) {
             Product product = Product.of(i);
-            ids[i] = product.id();
             keys[i] = ("raw:products:{p" + i + "}").getBytes(StandardCharsets.UTF_8);
             jedis.set(keys[i], JSON.writeValueAsBytes(product));
             cache.put(product.id(), product);
@@ -50,17 +49,24 @@ public final class CacheHits {
     }
 
     /** The same through Lettuce. */
-    Operation get(RedisCommands<byte[], byte[]> lettuce) {
+    public Operation get(RedisCommands<byte[], byte[]> lettuce) {
         return i -> JSON.readValue(lettuce.get(keys[i]), Product.class);
     }
 
     /** The same through GLIDE. */
-    Operation get(GlideClient glide) {
+    public Operation get(GlideClient glide) {
         return i -> JSON.readValue(glide.get(GlideString.of(keys[i])).get().getBytes(), Product.class);
     }
 
     /** A cache hit of the library. */
     public Operation hit(Redtier redtier) {
+        return storedHit(redtier);
+    }
+
+    /** Returns a cache hit of the library, for products that are already stored. */
+    public static Operation storedHit(Redtier redtier) {
+        String[] ids =
+                IntStream.range(0, ENTRIES).mapToObj(i -> Product.of(i).id()).toArray(String[]::new);
         Cache<Product> cache = redtier.cache("products", Product.class);
         return i -> cache.get(ids[i], UNEXPECTED);
     }

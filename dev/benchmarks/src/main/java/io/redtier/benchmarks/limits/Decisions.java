@@ -75,7 +75,7 @@ public final class Decisions {
     }
 
     /** The same through Lettuce. */
-    static Operation getSet(RedisCommands<byte[], byte[]> lettuce) {
+    public static Operation getSet(RedisCommands<byte[], byte[]> lettuce) {
         String sha = lettuce.scriptLoad(GET_SET.getBytes(StandardCharsets.UTF_8));
         return i -> lettuce.evalsha(
                 sha,

@@ -153,21 +153,13 @@ public final class LimitContests {
                 SharedLettuce lettuce = new SharedLettuce(redis);
                 Redtier redtier = Policies.redtier(redis, threads, allAlgorithms());
                 Redtier notShared = Policies.redtier(redis, threads, allAlgorithms(), false)) {
-            RRateLimiter[] limiters = new RRateLimiter[SUBJECTS];
-            for (int i = 0; i < SUBJECTS; i++) {
-                limiters[i] = redisson.getRateLimiter("redisson:" + i);
-                limiters[i].trySetRate(RateType.OVERALL, Policies.NEVER_REACHED, Duration.ofMinutes(1));
-            }
-            BucketProxy[] buckets = IntStream.range(0, SUBJECTS)
-                    .mapToObj(i -> bucket(jedis, "bucket4j:" + i, null))
-                    .toArray(BucketProxy[]::new);
             Contest contest = new Contest("Peers, 10 000 keys", threads)
                     .with(RETURN_ONE, returnOne(jedis))
                     .with("Redtier TokenBucket", decision(redtier, Algorithm.TokenBucket))
                     .with(NOT_SHARED, decision(notShared, Algorithm.TokenBucket))
                     .with(LETTUCE, getSet(lettuce.commands()))
-                    .with("Redisson RRateLimiter", i -> must(limiters[i].tryAcquire(1)))
-                    .with("Bucket4j", i -> must(buckets[i].tryConsume(1)))
+                    .with("Redisson RRateLimiter", redisson(redisson))
+                    .with("Bucket4j", bucket4j(jedis))
                     .run(effort);
             report.raw(contest);
             String ours = "Redtier TokenBucket";
@@ -184,6 +176,32 @@ public final class LimitContests {
         } finally {
             redisson.shutdown();
         }
+    }
+
+    /** Creates a Redisson limiter for each subject, and returns their decisions. */
+    public static Operation redisson(RedissonClient redisson) {
+        RRateLimiter[] limiters = new RRateLimiter[SUBJECTS];
+        AtomicLong next = new AtomicLong();
+        // In parallel, because each limiter takes a round trip.
+        Load.run(
+                random -> {
+                    int i = (int) next.getAndIncrement();
+                    if (i < SUBJECTS) {
+                        limiters[i] = redisson.getRateLimiter("redisson:" + i);
+                        limiters[i].trySetRate(RateType.OVERALL, Policies.NEVER_REACHED, Duration.ofMinutes(1));
+                    }
+                },
+                64,
+                () -> next.get() >= SUBJECTS);
+        return i -> must(limiters[i].tryAcquire(1));
+    }
+
+    /** Returns the decisions of Bucket4j, with a bucket for each subject. */
+    public static Operation bucket4j(RedisClient jedis) {
+        BucketProxy[] buckets = IntStream.range(0, SUBJECTS)
+                .mapToObj(i -> bucket(jedis, "bucket4j:" + i, null))
+                .toArray(BucketProxy[]::new);
+        return i -> must(buckets[i].tryConsume(1));
     }
 
     private void hotKey(int threads) {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Reads the CPU time that processes and their threads have used so far, in microseconds. Needs Linux. */
-final class CpuTimes {
+public final class CpuTimes {
     static final String EVENT_LOOPS = "vert.x-eventloo";
     static final String WORKERS = "redtier-limits";
     static final String COMPILERS = " CompilerThre";
@@ -18,6 +18,12 @@ final class CpuTimes {
     private static final int USER_TIME = 11;
 
     private CpuTimes() {}
+
+    /** Returns the time of this process, without its JIT compilers and its descendants. */
+    public static long withoutCompilers() {
+        ProcessHandle self = ProcessHandle.current();
+        return self.info().totalCpuDuration().orElseThrow().toNanos() / 1000 - ofThreads(self.pid(), COMPILERS);
+    }
 
     /** Returns the time of a process and of its running descendants. */
     static long of(long pid) {

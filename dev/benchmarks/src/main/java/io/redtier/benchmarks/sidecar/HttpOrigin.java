@@ -14,12 +14,19 @@ import java.nio.charset.StandardCharsets;
  * program of its own; its only argument is its port.
  */
 public final class HttpOrigin {
-    private static final byte[] ANSWER =
-            ("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1024\r\n\r\n\"" + "x".repeat(1022)
-                            + '"')
-                    .getBytes(StandardCharsets.US_ASCII);
+    /** A request with this character in its head gets 35 kB. */
+    static final char LARGE = '~';
+
+    private static final byte[] ANSWER = answer(1024);
+    private static final byte[] LARGE_ANSWER = answer(35_000);
 
     private HttpOrigin() {}
+
+    private static byte[] answer(int length) {
+        return ("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n\""
+                        + "x".repeat(length - 2) + '"')
+                .getBytes(StandardCharsets.US_ASCII);
+    }
 
     public static void main(String[] arguments) throws IOException {
         try (ServerSocket server =
@@ -38,24 +45,26 @@ public final class HttpOrigin {
         try (socket) {
             InputStream in = new BufferedInputStream(socket.getInputStream());
             OutputStream out = socket.getOutputStream();
-            while (skipHead(in)) {
-                out.write(ANSWER);
+            for (byte[] answer = answerTo(in); answer != null; answer = answerTo(in)) {
+                out.write(answer);
             }
         } catch (IOException e) {
             // The other side has closed it.
         }
     }
 
-    /** Requests have no bodies. */
-    private static boolean skipHead(InputStream in) throws IOException {
+    /** Reads a request, which has no body. Returns null at the end of the stream. */
+    private static byte[] answerTo(InputStream in) throws IOException {
+        boolean large = false;
         int lineEnds = 0;
         while (lineEnds < 2) {
             int c = in.read();
             if (c < 0) {
-                return false;
+                return null;
             }
+            large |= c == LARGE;
             lineEnds = c == '\n' ? lineEnds + 1 : c == '\r' ? lineEnds : 0;
         }
-        return true;
+        return large ? LARGE_ANSWER : ANSWER;
     }
 }

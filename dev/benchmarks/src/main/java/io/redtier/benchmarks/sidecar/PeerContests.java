@@ -56,7 +56,7 @@ final class PeerContests implements AutoCloseable {
     }
 
     /** Returns the policies of the sidecars. The limit rejects requests while Redis is unavailable, which fails the run. */
-    private PolicyDocument document() {
+    static PolicyDocument document(RedisProcess redis) {
         LimitEntry limit = Policies.limit(
                 "per-user", LimitEntry.Algorithm.TokenBucket, SharedLimitPeers.PER_MINUTE, Duration.ofMinutes(1));
         return SidecarPolicies.document(redis, Map.of("per-user", limit));
@@ -74,9 +74,9 @@ final class PeerContests implements AutoCloseable {
             peers.put(NGINX, available.nginx);
         }
         if (available.baseline != null) {
-            peers.put(BASELINE, servers.sidecar("peers-baseline", app, document(), available.baseline, Map.of()));
+            peers.put(BASELINE, servers.sidecar("peers-baseline", app, document(redis), available.baseline, Map.of()));
         }
-        compare(servers.sidecar("peers", app, document()), peers, effort);
+        compare(servers.sidecar("peers", app, document(redis)), peers, effort);
     }
 
     private void compare(Server sidecar, Map<String, Server> peers, Effort effort) throws Exception {

@@ -1,11 +1,18 @@
 package io.redtier.benchmarks.sidecar;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.benchmarks.Pause;
 import io.redtier.benchmarks.Processes;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +26,7 @@ final class Servers implements AutoCloseable {
     private final Path sidecar;
     private final Path javaHome;
     private final Processes processes;
+    private final Map<String, Integer> managementPorts = new HashMap<>();
 
     /**
      * @param folder  for their files
@@ -66,6 +74,13 @@ final class Servers implements AutoCloseable {
     /** Starts the sidecar of any jar, with more variables. Another jar than {@link #jar} runs on the benchmark's Java. */
     Server sidecar(String name, Server app, PolicyDocument document, Path sidecar, Map<String, String> more)
             throws IOException {
+        Path home = sidecar.equals(this.sidecar) ? javaHome : Path.of(System.getProperty("java.home"));
+        return sidecar(name, app, document, sidecar, home, more);
+    }
+
+    /** Starts the sidecar of any jar with the Java in {@code home}. */
+    Server sidecar(String name, Server app, PolicyDocument document, Path sidecar, Path home, Map<String, String> more)
+            throws IOException {
         int port = Processes.freePort();
         int management = Processes.freePort();
         Path policies = Files.createDirectories(folder.resolve(name));
@@ -92,7 +107,7 @@ final class Servers implements AutoCloseable {
                 policies.toString(),
                 "REDTIER_BINDING_DIR",
                 policies.toString()));
-        Path home = sidecar.equals(this.sidecar) ? javaHome : Path.of(System.getProperty("java.home"));
+        managementPorts.put(name, management);
         return start(
                 name,
                 port,
@@ -104,6 +119,34 @@ final class Servers implements AutoCloseable {
                         "-Djava.library.path=" + sidecar.resolveSibling("native"),
                         "-jar",
                         sidecar.toString()));
+    }
+
+    /** Replaces the policy document of sidecars, and waits until they use it and are connected to its Redis. */
+    void apply(Collection<String> names, PolicyDocument document) throws IOException {
+        for (String name : names) {
+            Path next = Files.write(folder.resolve(name).resolve("next"), PolicyDocuments.write(document));
+            Files.move(next, next.resolveSibling("policies.json"), StandardCopyOption.ATOMIC_MOVE);
+        }
+        for (String name : names) {
+            for (int attempt = 0; !uses(name, document); attempt++) {
+                if (attempt == 600) {
+                    throw new IOException(
+                            name + " has not loaded its policies: " + Files.readString(processes.log(name)));
+                }
+                Pause.millis(50);
+            }
+        }
+    }
+
+    private boolean uses(String name, PolicyDocument document) throws IOException {
+        URI ready = URI.create("http://127.0.0.1:" + managementPorts.get(name) + "/health/ready");
+        try (InputStream body = ready.toURL().openStream()) {
+            JsonNode health = new ObjectMapper().readTree(body);
+            return health.path("generation").asLong() == document.generation()
+                    && document.clusters().keySet().stream()
+                            .allMatch(cluster ->
+                                    health.path("clusters").path(cluster).asBoolean());
+        }
     }
 
     /**

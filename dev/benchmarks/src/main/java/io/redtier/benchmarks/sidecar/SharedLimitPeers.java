@@ -39,7 +39,7 @@ final class SharedLimitPeers implements AutoCloseable {
             daemon off;
             worker_processes auto;
             pid nginx.pid;
-            events { worker_connections 1024; }
+            events { worker_connections 2048; }
             http {
               access_log off;
               client_body_temp_path body;
@@ -53,7 +53,7 @@ final class SharedLimitPeers implements AutoCloseable {
                 script = [==[%s]==]
                 sha = ngx.sha1_bin(script):gsub(".", function(byte) return ("%%02x"):format(byte:byte()) end)
               }
-              upstream app { server 127.0.0.1:%s; keepalive 64; keepalive_requests 100000000; }
+              upstream app { server 127.0.0.1:%s; keepalive 256; keepalive_requests 100000000; }
               server {
                 listen 127.0.0.1:%s;
                 keepalive_requests 100000000;
@@ -65,7 +65,7 @@ final class SharedLimitPeers implements AutoCloseable {
                     local key = "nginx:" .. ngx.var.http_x_user_id
                     local reply = connection:evalsha(sha, 1, key, "%7$s", "60000000")
                       or assert(connection:eval(script, 1, key, "%7$s", "60000000"))
-                    connection:set_keepalive(60000, 64)
+                    connection:set_keepalive(60000, 256)
                     ngx.header["RateLimit-Policy"] = '"per-user";q=%7$s;w=60'
                     ngx.header["RateLimit"] = '"per-user";r=' .. reply[2] .. ";t=" .. math.ceil(reply[3] / 1000)
                     if reply[1] ~= 1 then return ngx.exit(429) end

@@ -1,0 +1,2 @@
+/** Compares Redtier with its peers on loopback and across a simulated network. */
+package io.redtier.benchmarks.network;

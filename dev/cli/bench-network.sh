@@ -1,0 +1,50 @@
+# shellcheck shell=bash
+# ./redtier bench network. Sourced by bench.sh.
+
+bench_network() {
+  local options=() step='' baseline='' prepared=$STATE/bench-network
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --prepare | --prepared) step=$1 ;;
+      --smoke) options+=("$1") ;;
+      --baseline)
+        [ -f "${2:-}/sidecar-image/target/sidecar.jar" ] || usage_error "bench network: --baseline needs a built checkout"
+        baseline=$(cd "$2" && pwd)
+        shift
+        ;;
+      *)
+        is_output "bench network" "$1" "${2:-}" \
+          || usage_error "bench network: '$1'; use --baseline CHECKOUT, --prepare, --prepared, --smoke, --json FILE or --record"
+        options+=("$1" "$2")
+        shift
+        ;;
+    esac
+    shift
+  done
+  [[ $step != --prepared || -z $baseline ]] || usage_error "bench network: pass --baseline with --prepare, not with --prepared"
+  ensure_tools
+  [ "$step" = --prepared ] || prepare_network_bench "$prepared" "$baseline"
+  [ "$step" != --prepare ] || return 0
+  [ -d "$prepared/classes" ] || die "bench network: nothing is prepared; run ./redtier bench network --prepare."
+  [ ! -d "$prepared/baseline" ] || options+=(--baseline "$prepared/baseline/sidecar.jar")
+  rm -rf "$prepared/run" && mkdir "$prepared/run"
+  "$(java_program)" -cp "$prepared/classes:$prepared/lib/*" io.redtier.benchmarks.network.NetworkBenchmark \
+    --sidecar "$prepared/sidecar/sidecar.jar" --sidecar-java "$IMAGE_JAVA" --nginx-lua "$TOOLS/nginx-lua" \
+    --gateways "$GATEWAYS" --directory "$prepared/run" "${options[@]}"
+}
+
+# prepare_network_bench DIRECTORY BASELINE: fetches the peers, and puts the built programs in DIRECTORY. BASELINE may be empty.
+prepare_network_bench() {
+  local gateway
+  for gateway in nginx traefik; do
+    "ensure_$gateway"
+    has_gateway "$gateway" || die "bench network needs $gateway; the reason is above."
+  done
+  ensure_nginx_lua || die "bench network needs nginx with Lua; the reason is above."
+  ensure_image_java || die "bench network needs the Java of the sidecar's image; the reason is above."
+  rm -rf "$1" "$ROOT/dev/benchmarks/target/lib"
+  progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
+  progress "trained the sidecar's AOT cache" train_sidecar "$1/sidecar"
+  [ -z "$2" ] || ROOT=$2 progress "trained the baseline's AOT cache" train_sidecar "$1/baseline"
+  cp -R "$ROOT"/dev/benchmarks/target/{lib,classes} "$1/"
+}
