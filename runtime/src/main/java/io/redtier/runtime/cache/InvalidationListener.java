@@ -73,7 +73,7 @@ final class InvalidationListener implements AutoCloseable {
         try {
             RedisConnection redis = policies.current().redis(cluster);
             if (redis != null && !members.isEmpty()) {
-                redis.listen(channel, this::onSubscribed, this::onMessage);
+                redis.channels().listen(channel, this::onSubscribed, this::onMessage);
             }
         } catch (RedisUnavailableException e) {
             LOG.debug("could not subscribe to {}, retrying", channel, e);

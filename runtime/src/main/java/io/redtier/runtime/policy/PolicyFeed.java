@@ -99,7 +99,7 @@ final class PolicyFeed implements AutoCloseable {
 
     private void subscribe() {
         try {
-            redis.subscribe(KeySchema.policyChannel(document().workload()), this::fetchAll, this::fetchAll);
+            redis.channels().subscribe(KeySchema.policyChannel(document().workload()), this::fetchAll, this::fetchAll);
         } catch (RedisUnavailableException e) {
             LOG.debug("could not subscribe to policy changes on {}, retrying", cluster, e);
         } catch (RuntimeException | Error e) {
@@ -114,7 +114,7 @@ final class PolicyFeed implements AutoCloseable {
             try {
                 open = waitForNews(POLL) && !closed;
                 if (open) {
-                    redis.pingSubscriptions();
+                    redis.channels().pingSubscriptions();
                     fetch(false);
                     store.closeUnused();
                 }

@@ -11,14 +11,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Calls the primaries of one Redis cluster, each call in bounded time: a pool with a wait limit, connect and reply
@@ -63,7 +59,8 @@ public final class RedisConnection implements AutoCloseable {
     private final MeterRegistry meters;
     private final boolean clustered;
     private final ClusterNodes nodes = new ClusterNodes();
-    private final Breaker breaker;
+    private final ConnectionHealth health;
+    private final Channels channels;
     private final ClientSupervisor supervisor;
     private final GuardedCalls calls;
     private final Retries retries;
@@ -83,7 +80,7 @@ public final class RedisConnection implements AutoCloseable {
         this.settings = settings;
         this.meters = meters;
         this.clustered = entry.mode() == ClusterEntry.Mode.Cluster;
-        this.breaker = new Breaker(cluster);
+        Breaker breaker = new Breaker(cluster);
         this.replicas = new Replicas(
                 cluster,
                 () -> primaries,
@@ -100,6 +97,8 @@ public final class RedisConnection implements AutoCloseable {
                 // Otherwise near caches would miss invalidations on a node that has failed or was replaced.
                 () -> subscriptions.disconnect(node -> !primaries.usable().test(node)));
         this.calls = new GuardedCalls(cluster, settings, meters, breaker, supervisor);
+        this.health = new ConnectionHealth(cluster, entry, supervisor, breaker, nodes, replicas);
+        this.channels = new Channels(entry, settings, supervisor, calls, () -> primaries, subscriptions);
         this.retries = new Retries(settings.retryFor(), supervisor, key -> clustered ? nodes.owner(slot(key)) : null);
         this.loopRoutes = new LoopRoutes(entry, settings, () -> closed ? null : primaries, nodes, calls);
         for (CallQueue.Kind kind : CallQueue.Kind.values()) {
@@ -190,55 +189,8 @@ public final class RedisConnection implements AutoCloseable {
         return known().retries.untilAcknowledged(replicas, () -> call(keys.get(0), write, Repeat.PATIENT), wrote);
     }
 
-    /**
-     * Listens to a channel, over a connection of its own, until that ends, is repaired, closed, or silent for 60
-     * command timeouts, in spite of {@link #pingSubscriptions} where these are longer than ten seconds: a node that
-     * vanished without a word is silent, too. To be called again then. Blocks its thread.
-     *
-     * @param ready   called once the subscription stands
-     * @param message called for each message
-     */
-    public void subscribe(String channel, Runnable ready, Runnable message) {
-        listen(channel, ready, text -> message.run());
-    }
-
-    /** As {@link #subscribe}, with the text of each message. */
-    public void listen(String channel, Runnable ready, Consumer<String> message) {
-        subscribe(
-                new JedisPubSub() {
-                    @Override
-                    public void onSubscribe(String name, int count) {
-                        ready.run();
-                    }
-
-                    @Override
-                    public void onMessage(String name, String text) {
-                        message.accept(text);
-                    }
-                },
-                channel);
-    }
-
-    /**
-     * As {@link #subscribe(String, Runnable, Runnable)}, of some channels; may be ended by {@link Subscriptions#end}.
-     */
-    void subscribe(JedisPubSub subscription, String... channels) {
-        if (closed) {
-            throw calls.unavailable("the connection was closed", null);
-        }
-        if (supervisor.client(settings.commandTimeout()) == null) {
-            throw calls.unavailable("not connected: " + supervisor.lastError(), null);
-        }
-        try {
-            subscriptions.run(primaries.entrance().get(), Clients.config(entry, settings), subscription, channels);
-        } catch (JedisException e) {
-            throw calls.unavailable(e.getMessage(), e);
-        }
-    }
-
-    /** Pings all subscriptions, to detect dead connections; to be called about every ten seconds. */
-    public void pingSubscriptions() {
-        subscriptions.pingAll();
+    public Channels channels() {
+        return channels;
     }
 
     /** Reads the operator's {@link ZoneHint} for an instance, unless the application has never read from replicas. */
@@ -251,21 +203,12 @@ public final class RedisConnection implements AutoCloseable {
 
     /** Whether the last calls were answered. */
     public boolean isReachable() {
-        return supervisor.isConnected() && supervisor.outage() == null && breaker.isClosed() && nodes.allHealthy();
+        return health.isReachable();
     }
 
     /** Returns the nodes that cannot be used, ordered by address. Makes no call to Redis. */
     public List<UnusableNode> unusableNodes() {
-        Map<String, String> reasons = new TreeMap<>(replicas.unusable());
-        reasons.putAll(nodes.unusable());
-        ClientSupervisor.Outage outage = supervisor.outage();
-        if (outage != null) {
-            List<?> failed = outage.located() ? primaries.all().get() : entry.endpoints();
-            failed.forEach(node -> reasons.put(node.toString(), outage.reason()));
-        }
-        return reasons.entrySet().stream()
-                .map(node -> new UnusableNode(cluster, node.getKey(), node.getValue()))
-                .toList();
+        return health.unusableNodes(() -> primaries);
     }
 
     /** Whether keys lie on several primaries, so that calls can't share a pipeline. */

@@ -108,7 +108,7 @@ final class SharedSubscription implements AutoCloseable {
         }
         try {
             if (!first.isEmpty()) {
-                redis.current().subscribe(current, first);
+                redis.current().channels().subscribe(current, first);
             }
         } catch (RedisUnavailableException e) {
             LOG.debug("resubscribing", e);

@@ -73,7 +73,7 @@ public final class Subscription implements AutoCloseable {
         try {
             Topic topic = topics.get();
             current = new Forward(topic);
-            topic.redis().subscribe(current, topic.channel());
+            topic.redis().channels().subscribe(current, topic.channel());
         } catch (RedisUnavailableException e) {
             LOG.debug("resubscribing", e);
         } catch (RuntimeException e) {

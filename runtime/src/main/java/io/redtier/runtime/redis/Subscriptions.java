@@ -69,6 +69,10 @@ final class Subscriptions {
         disconnect(node -> true);
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     static void end(JedisPubSub subscription) {
         act(subscription, JedisPubSub::unsubscribe);
     }

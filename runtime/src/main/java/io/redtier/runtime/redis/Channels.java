@@ -1,0 +1,84 @@
+package io.redtier.runtime.redis;
+
+import io.redtier.runtime.document.ClusterEntry;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Subscribes to the channels of one Redis cluster. Thread-safe. */
+public final class Channels {
+    private final ClusterEntry entry;
+    private final ConnectionSettings settings;
+    private final ClientSupervisor supervisor;
+    private final GuardedCalls calls;
+    private final Supplier<Primaries> primaries;
+    private final Subscriptions subscriptions;
+
+    Channels(
+            ClusterEntry entry,
+            ConnectionSettings settings,
+            ClientSupervisor supervisor,
+            GuardedCalls calls,
+            Supplier<Primaries> primaries,
+            Subscriptions subscriptions) {
+        this.entry = entry;
+        this.settings = settings;
+        this.supervisor = supervisor;
+        this.calls = calls;
+        this.primaries = primaries;
+        this.subscriptions = subscriptions;
+    }
+
+    /**
+     * Listens to a channel, over a connection of its own, until that ends, is repaired, closed, or silent for 60
+     * command timeouts, in spite of {@link #pingSubscriptions} where these are longer than ten seconds: a node that
+     * vanished without a word is silent, too. To be called again then. Blocks its thread.
+     *
+     * @param ready   called once the subscription stands
+     * @param message called for each message
+     */
+    public void subscribe(String channel, Runnable ready, Runnable message) {
+        listen(channel, ready, text -> message.run());
+    }
+
+    /** As {@link #subscribe}, with the text of each message. */
+    public void listen(String channel, Runnable ready, Consumer<String> message) {
+        subscribe(
+                new JedisPubSub() {
+                    @Override
+                    public void onSubscribe(String name, int count) {
+                        ready.run();
+                    }
+
+                    @Override
+                    public void onMessage(String name, String text) {
+                        message.accept(text);
+                    }
+                },
+                channel);
+    }
+
+    /**
+     * As {@link #subscribe(String, Runnable, Runnable)}, of some channels; may be ended by {@link Subscriptions#end}.
+     */
+    void subscribe(JedisPubSub subscription, String... channels) {
+        if (subscriptions.isClosed()) {
+            throw calls.unavailable("the connection was closed", null);
+        }
+        if (supervisor.client(settings.commandTimeout()) == null) {
+            throw calls.unavailable("not connected: " + supervisor.lastError(), null);
+        }
+        try {
+            subscriptions.run(
+                    primaries.get().entrance().get(), Clients.config(entry, settings), subscription, channels);
+        } catch (JedisException e) {
+            throw calls.unavailable(e.getMessage(), e);
+        }
+    }
+
+    /** Pings all subscriptions, to detect dead connections; to be called about every ten seconds. */
+    public void pingSubscriptions() {
+        subscriptions.pingAll();
+    }
+}

@@ -1,0 +1,34 @@
+package io.redtier.runtime.redis;
+
+import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.document.UnusableNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Derives the health of a {@link RedisConnection} from its parts, without a call to Redis. */
+record ConnectionHealth(
+        String cluster,
+        ClusterEntry entry,
+        ClientSupervisor supervisor,
+        Breaker breaker,
+        ClusterNodes nodes,
+        Replicas replicas) {
+    boolean isReachable() {
+        return supervisor.isConnected() && supervisor.outage() == null && breaker.isClosed() && nodes.allHealthy();
+    }
+
+    List<UnusableNode> unusableNodes(Supplier<Primaries> primaries) {
+        Map<String, String> reasons = new TreeMap<>(replicas.unusable());
+        reasons.putAll(nodes.unusable());
+        ClientSupervisor.Outage outage = supervisor.outage();
+        if (outage != null) {
+            List<?> failed = outage.located() ? primaries.get().all().get() : entry.endpoints();
+            failed.forEach(node -> reasons.put(node.toString(), outage.reason()));
+        }
+        return reasons.entrySet().stream()
+                .map(node -> new UnusableNode(cluster, node.getKey(), node.getValue()))
+                .toList();
+    }
+}
