@@ -9,10 +9,12 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -139,9 +141,12 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);
             }
-            return snapshot.refresh(operations, ReadFrom.Primary)
-                    .exceptionally(unavailable -> null)
-                    .thenCompose(refreshed -> put(snapshot, key, value));
+            CompletableFuture<Void> refresh = snapshot.refresh(operations, ReadFrom.Primary);
+            // An invalidation must also wait for a put that is still waiting for the generation.
+            Runnable ended = snapshot.pending().puts().begin(Target.keys(List.of(key)));
+            return refresh.exceptionally(unavailable -> null)
+                    .thenCompose(refreshed -> put(snapshot, key, value))
+                    .whenComplete((stored, failure) -> ended.run());
         });
     }
 

@@ -8,6 +8,7 @@ import io.redtier.runtime.invalidation.Target;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewal renewal) {
     private static final Logger LOG = LoggerFactory.getLogger(Change.class);
+    private static final long MAX_WAIT_SECONDS = 15;
 
     enum Kind {
         INVALIDATION,
@@ -52,8 +54,19 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
      */
     boolean run(Runnable call) {
         PendingSet.Attempt attempt = begin();
-        attempt.ready().join();
-        return end(attempt, call);
+        Runnable ended = register();
+        try {
+            return end(attempt, () -> {
+                await(ready(attempt));
+                boolean twice = deletesTwice();
+                call.run();
+                if (twice) {
+                    call.run();
+                }
+            });
+        } finally {
+            ended.run();
+        }
     }
 
     /** As {@link #run}, but returns false with {@code onRedisFailure: Fail} too. */
@@ -69,11 +82,41 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     /** As {@link #run}, without blocking. */
     <R> CompletableFuture<Boolean> runAsync(Supplier<CompletableFuture<R>> call) {
         PendingSet.Attempt attempt = begin();
+        Runnable ended = register();
         // A copy, because a cancellation would otherwise skip the end.
-        return attempt.ready()
-                .thenCompose(ready -> call.get())
+        return ready(attempt)
+                .thenCompose(ready -> deletesTwice() ? call.get().thenCompose(first -> call.get()) : call.get())
                 .handle((reply, failure) -> end(attempt, () -> rethrow(failure)))
+                .whenComplete((done, failure) -> ended.run())
                 .copy();
+    }
+
+    /** An asynchronous put never ends if all callback threads wait here, or if the library is closed. */
+    private void await(CompletableFuture<Void> ready) {
+        if (kind != Kind.INVALIDATION || ready.isDone()) {
+            ready.join();
+        } else if (!ready.thenApply(ended -> true)
+                .completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS)
+                .join()) {
+            throw new RedisUnavailableException(
+                    snapshot.policy().cluster(), "timed out waiting for an earlier put", null);
+        }
+    }
+
+    private Runnable register() {
+        return kind == Kind.INVALIDATION ? () -> {} : snapshot.pending().puts().begin(targets);
+    }
+
+    /** An invalidation waits for earlier puts, and a put waits for a repeated invalidation. */
+    private CompletableFuture<Void> ready(PendingSet.Attempt attempt) {
+        return kind == Kind.INVALIDATION ? snapshot.pending().puts().ended(targets) : attempt.ready();
+    }
+
+    /** A stalled Redis may run a put that has timed out after the first deletion, as in {@link InvalidationSender}. */
+    private boolean deletesTwice() {
+        return kind == Kind.INVALIDATION
+                && snapshot.pending().puts().mayRunLate()
+                && targets.stream().allMatch(Target.Key.class::isInstance);
     }
 
     private static void rethrow(Throwable failure) {
@@ -93,6 +136,9 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
             call.run();
             done = true;
         } catch (RedisUnavailableException e) {
+            if (kind != Kind.INVALIDATION) {
+                snapshot.pending().puts().noteFailure();
+            }
             snapshot.failIfConfigured(e);
             if (kind != Kind.PUT) {
                 snapshot.pending().add(snapshot.policy(), targets, renewal);

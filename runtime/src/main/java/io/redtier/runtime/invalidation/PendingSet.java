@@ -27,6 +27,7 @@ public final class PendingSet {
     private final Semaphore freeBytes;
     private final Counter droppedMeter;
     private final Consumer<PendingSet> startSender;
+    private final RunningPuts puts = new RunningPuts();
     private final AtomicLong dropped = new AtomicLong();
     /** Changed under the lock, like all mutable state. */
     private final Map<Target, Entry> entries = new ConcurrentHashMap<>();
@@ -55,6 +56,10 @@ public final class PendingSet {
         this.freeBytes = freeBytes;
         this.droppedMeter = droppedMeter;
         this.startSender = startSender;
+    }
+
+    public RunningPuts puts() {
+        return puts;
     }
 
     /** Returns false if nothing is pending. */
