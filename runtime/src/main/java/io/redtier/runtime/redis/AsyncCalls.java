@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import redis.clients.jedis.CommandObject;
 
 /**
- * Calls Redis for callers that hold no thread meanwhile. A few threads send what has gathered, in one round trip; there
- * are at most eight for each Redis cluster, so that one that hangs delays no other. Thread-safe; to be closed.
+ * Calls Redis for callers that hold no thread meanwhile. A few threads send what has gathered, in one round trip; each
+ * Redis cluster has its own threads, so that one that hangs delays no other. Thread-safe; to be closed.
  */
 public final class AsyncCalls implements AutoCloseable {
     private static final long IDLE_SECONDS = 10;
@@ -109,7 +109,7 @@ public final class AsyncCalls implements AutoCloseable {
                     }
                 }),
                 System.nanoTime());
-        redis.queue(kind).add(call, senders);
+        redis.queues().add(kind, call, senders);
         return result;
     }
 

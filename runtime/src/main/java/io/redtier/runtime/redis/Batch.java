@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 
@@ -24,6 +24,7 @@ final class Batch {
 
     private final List<QueuedCall> calls;
     private final boolean bySlot;
+    private boolean failed;
 
     /** @param bySlot whether only calls of one slot may be merged */
     Batch(List<QueuedCall> calls, boolean bySlot) {
@@ -34,30 +35,41 @@ final class Batch {
     /** Calls that may be merged. */
     private record Kind(ScriptMerge merge, int slot) {}
 
+    /** Sees the reply of each call that was not merged. An exception fails the remaining calls, and closes the connection. */
+    interface Observer {
+        void replied(QueuedCall call, Object reply, boolean last);
+    }
+
     /**
-     * Sends all and waits for all replies. Afterwards each call has a reply or an error of its own.
+     * Sends all and waits for all replies, as one {@link Transfer}. Afterwards each call has a reply or an error of its own.
      *
-     * @param time      for all of it
-     * @param meanwhile is run after each send, while the server works; must throw nothing. If it uses up the time,
-     *                  enough is left to read the replies
+     * @param silence the longest wait for the next bytes
+     * @param meanwhile is run after each send, while the server works; must throw nothing. Its duration counts as silence
      */
-    void exchange(Connection connection, Duration time, Runnable meanwhile) {
+    void exchange(Connection connection, Duration silence, Runnable meanwhile, Observer observer) {
         int timeout = connection.getSoTimeout();
         boolean complete = false;
+        Transfer transfer = Transfer.begin(connection, silence);
         try {
-            long deadline = System.nanoTime() + time.toNanos();
             List<Part> parts = parts();
             while (!parts.isEmpty()) {
-                parts.forEach(part -> connection.sendCommand(part.command.getArguments()));
-                // Sends what is in the buffer, and reads nothing.
-                connection.getMany(0);
+                long bytes = send(connection, parts, transfer, silence);
+                // The end of a large request is still in the socket's buffer.
+                long millis =
+                        silence.toMillis() + timeout * Math.min(bytes, CallSizes.SMALL_BATCH) / CallSizes.SMALL_BATCH;
+                long sent = System.nanoTime();
                 meanwhile.run();
-                deadline = Math.max(deadline, System.nanoTime() + time.toNanos() / 10);
+                long first =
+                        Math.max(millis / 10 + 1, millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sent));
                 List<Object> replies = new ArrayList<>(parts.size());
-                for (int i = 0; i < parts.size(); i++) {
-                    replies.add(read(connection, deadline));
-                    if (!(replies.get(i) instanceof JedisNoScriptException)) {
-                        parts.get(i).answer(replies.get(i));
+                for (Part part : parts) {
+                    Object reply = read(connection, Math.toIntExact(replies.isEmpty() ? first : millis));
+                    replies.add(reply);
+                    if (!(reply instanceof JedisNoScriptException)) {
+                        part.answer(reply);
+                        if (part.merged == null) {
+                            observer.replied(part.calls.get(0), reply, replies.size() == parts.size());
+                        }
                     }
                 }
                 parts = unanswered(parts, replies);
@@ -65,13 +77,37 @@ final class Batch {
             connection.setSoTimeout(timeout);
             complete = true;
         } catch (RuntimeException e) {
-            fail(e);
+            fail(transfer.explain(e));
         } finally {
+            transfer.end();
             if (!complete) {
                 // Late replies would be taken for those of the next user.
                 connection.setBroken();
             }
         }
+    }
+
+    /** Returns the number of bytes that were sent, without keys and merged calls. */
+    private static long send(Connection connection, List<Part> parts, Transfer transfer, Duration silence) {
+        long total = 0;
+        for (Part part : parts) {
+            long bytes = part.merged == null ? CallSizes.ofRequest(part.command) : 0;
+            total += bytes;
+            if (total >= CallSizes.LARGE_CALL) {
+                transfer.writeWithin(silence.toNanos() * (2 + bytes / CallSizes.LARGE_BATCH));
+            }
+            connection.sendCommand(part.command.getArguments());
+            transfer.check();
+        }
+        // Sends what is in the buffer, and reads nothing.
+        connection.getMany(0);
+        transfer.written();
+        return total;
+    }
+
+    /** Returns whether the exchange has ended before all replies arrived. */
+    boolean hasFailed() {
+        return failed;
     }
 
     /** Returns the longest timeout of the calls, and at least {@code least}. */
@@ -85,6 +121,7 @@ final class Batch {
 
     /** Fails all calls without a reply. */
     void fail(RuntimeException cause) {
+        failed = true;
         calls.stream().filter(call -> !call.isAnswered()).forEach(call -> call.failed(cause));
     }
 
@@ -116,12 +153,7 @@ final class Batch {
         return parts;
     }
 
-    private static Object read(Connection connection, long deadline) {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-            throw new JedisConnectionException("timed out waiting for the replies to earlier calls");
-        }
-        int millis = Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(left) + 1);
+    private static Object read(Connection connection, int millis) {
         if (connection.getSoTimeout() != millis) {
             connection.setSoTimeout(millis);
         }

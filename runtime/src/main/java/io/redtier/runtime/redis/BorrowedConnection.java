@@ -1,10 +1,12 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
  * A connection of a pool, to be closed by who has it. The pool takes it back in a monitor and waits for a lock there.
@@ -26,11 +28,43 @@ record BorrowedConnection(Connection connection, Runnable returned) implements A
         }
     }
 
-    /** Runs the commands of one call with that call's timeout. */
-    <T> T withTimeoutOf(CommandObject<?> call, Supplier<T> commands) {
-        if (!(call instanceof AwaitedCall)) {
-            return commands.get();
+    /** Returns the same loan, with a further task for its end. */
+    BorrowedConnection afterReturn(Runnable task) {
+        return new BorrowedConnection(connection, () -> {
+            returned.run();
+            task.run();
+        });
+    }
+
+    /** Runs one call. */
+    <T> T execute(CommandObject<T> call) {
+        return withTimeoutOf(call, () -> executeOn(connection, AwaitedCall.unwrap(call)));
+    }
+
+    private static <T> T executeOn(Connection connection, CommandObject<T> command) {
+        try {
+            return connection.executeCommand(command);
+        } catch (JedisNoScriptException e) {
+            if (command instanceof ScriptCall script) {
+                return command.getBuilder().build(connection.executeCommand(script.bySource()));
+            }
+            throw e;
         }
+    }
+
+    /** Runs the commands of one call with that call's timeout, as one {@link Transfer}. */
+    <T> T withTimeoutOf(CommandObject<?> call, Supplier<T> commands) {
+        Transfer transfer = Transfer.begin(connection, AwaitedCall.timeout(call, Duration.ZERO));
+        try {
+            return call instanceof AwaitedCall ? awaiting(call, commands) : commands.get();
+        } catch (JedisConnectionException e) {
+            throw transfer.explain(e);
+        } finally {
+            transfer.end();
+        }
+    }
+
+    private <T> T awaiting(CommandObject<?> call, Supplier<T> commands) {
         int usual = connection.getSoTimeout();
         connection.setSoTimeout(Math.toIntExact(
                 AwaitedCall.timeout(call, Duration.ofMillis(usual)).toMillis()));

@@ -3,10 +3,10 @@ package io.redtier.runtime.redis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -22,7 +22,7 @@ final class BulkCall extends CommandObject<List<Object>> {
         this(commands, () -> {});
     }
 
-    /** @param meanwhile see {@link Batch#exchange(Connection, Duration, Runnable)} */
+    /** @param meanwhile see {@link Batch#exchange} */
     BulkCall(List<? extends CommandObject<?>> commands, Runnable meanwhile) {
         super(null, BuilderFactory.RAW_OBJECT_LIST);
         this.commands = List.copyOf(commands);
@@ -42,19 +42,24 @@ final class BulkCall extends CommandObject<List<Object>> {
     /**
      * Sends all over one connection.
      *
-     * @param time   for all of it
+     * @param connections gives a connection for a large (true) or a small transfer
+     * @param time the longest wait for the next bytes
      * @param bySlot whether only calls of one slot may be merged
      * @throws JedisException if the connection failed, or the server is not the one to ask
      */
-    List<Object> send(Supplier<BorrowedConnection> connections, Duration time, boolean bySlot) {
+    List<Object> send(
+            Function<Boolean, BorrowedConnection> connections, Duration time, boolean bySlot, CallSizes sizes) {
+        long bytes = 0;
         List<QueuedCall> calls = new ArrayList<>(commands.size());
         for (CommandObject<?> command : commands) {
-            QueuedCall call = new QueuedCall(command);
+            QueuedCall call = new QueuedCall(command, sizes.expected(command));
+            bytes += call.bytes();
             call.take();
             calls.add(call);
         }
-        try (BorrowedConnection borrowed = connections.get()) {
-            new Batch(calls, bySlot).exchange(borrowed.connection(), time, meanwhile);
+        try (BorrowedConnection borrowed = connections.apply(bytes >= CallSizes.SMALL_BATCH)) {
+            new Batch(calls, bySlot)
+                    .exchange(borrowed.connection(), time, meanwhile, new UnexpectedBytes(sizes, false));
         }
         List<Object> replies = new ArrayList<>(calls.size());
         for (QueuedCall call : calls) {
@@ -65,6 +70,17 @@ final class BulkCall extends CommandObject<List<Object>> {
                     throw e;
                 }
                 replies.add(e);
+            }
+        }
+        return replies;
+    }
+
+    /** Returns the replies, or throws the first error. */
+    List<Object> executeOrThrow(UnifiedJedis client) {
+        List<Object> replies = client.executeCommand(this);
+        for (Object reply : replies) {
+            if (reply instanceof JedisException error) {
+                throw error;
             }
         }
         return replies;

@@ -3,16 +3,17 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.flow.RoundTripTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.CommandObject;
@@ -26,8 +27,8 @@ final class CallQueue {
     private static final int MAX_CALLS = 512;
     /** One batch is prepared or read while the server works on the other. */
     private static final int MAX_IN_FLIGHT = 2;
-    /** What a batch may take in both directions, as far as that is known before. */
-    private static final int MAX_BYTES = 4 * 1024 * 1024;
+    /** The same for small calls across a network. Each batch in flight takes a thread. */
+    private static final int MAX_DISTANT_IN_FLIGHT = 5;
 
     /** What may be sent together. */
     enum Kind {
@@ -65,16 +66,28 @@ final class CallQueue {
     private final Duration timeout;
     private final Queue<Waiting> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inFlight = new AtomicInteger();
-    /** Moving average of the bytes of a call and its reply. Lost updates do no harm. */
-    private volatile long usualBytes;
+    private final boolean large;
+    private final CallSizes sizes;
+    private final RoundTripTime roundTrip;
+    /** When the last batch left for a distant server. */
+    private final AtomicLong departure = new AtomicLong(System.nanoTime());
 
-    CallQueue(RedisConnection redis, Kind kind, Duration timeout) {
+    CallQueue(
+            RedisConnection redis,
+            Kind kind,
+            Duration timeout,
+            boolean large,
+            CallSizes sizes,
+            RoundTripTime roundTrip) {
+        this.large = large;
+        this.sizes = sizes;
+        this.roundTrip = roundTrip;
         this.redis = redis;
         this.kind = kind;
         this.timeout = timeout;
     }
 
-    /** @param senders runs at most {@link #MAX_IN_FLIGHT} tasks at a time for this queue, each at once */
+    /** @param senders runs at most {@link #MAX_DISTANT_IN_FLIGHT} tasks at a time for this queue, each at once */
     void add(Waiting call, Executor senders) {
         queue.add(call);
         send(senders);
@@ -98,7 +111,7 @@ final class CallQueue {
 
     private boolean take() {
         int now = inFlight.get();
-        while (now < MAX_IN_FLIGHT) {
+        while (now < (gap() > 0 ? MAX_DISTANT_IN_FLIGHT : MAX_IN_FLIGHT)) {
             if (inFlight.compareAndSet(now, now + 1)) {
                 return true;
             }
@@ -120,17 +133,35 @@ final class CallQueue {
         } while (!queue.isEmpty() && take());
     }
 
+    private long gap() {
+        return large ? 0 : roundTrip.gap(MAX_DISTANT_IN_FLIGHT);
+    }
+
+    /** Spreads the batches over a round trip. Otherwise the first calls of a burst would occupy all senders. */
+    private void awaitDeparture() {
+        long gap = gap();
+        while (gap > 0 && !queue.isEmpty() && !Thread.currentThread().isInterrupted()) {
+            long last = departure.get();
+            RoundTripTime.sleepUntil(last + gap);
+            if (departure.compareAndSet(last, System.nanoTime())) {
+                return;
+            }
+        }
+    }
+
     private List<Waiting> next() {
-        long most = Math.max(1, Math.min(MAX_CALLS, MAX_BYTES / Math.max(1, usualBytes)));
+        awaitDeparture();
+        // Small calls stay below the size at which a bulk call counts as large.
+        long most = large ? CallSizes.LARGE_BATCH : CallSizes.SMALL_BATCH / 2;
         List<Waiting> batch = new ArrayList<>();
         long bytes = 0;
-        while (batch.size() < most && bytes < MAX_BYTES) {
+        while (batch.size() < MAX_CALLS && bytes < most) {
             Waiting call = queue.poll();
             if (call == null) {
                 break;
             }
             batch.add(call);
-            bytes += call.command() instanceof ScriptCall script ? size(script.args()) : 0;
+            bytes += sizes.expected(call.command());
         }
         return batch;
     }
@@ -146,9 +177,9 @@ final class CallQueue {
             // Nobody else would tell the callers, such as of a lack of memory.
             replies = Collections.nCopies(batch.size(), new IllegalStateException("a call to Redis failed", e));
         }
+        long ended = System.nanoTime();
         int failures = 0;
         RuntimeException failure = null;
-        long bytes = 0;
         for (int i = 0; i < batch.size(); i++) {
             Object reply = replies.get(i);
             if (reply instanceof RuntimeException e) {
@@ -156,12 +187,14 @@ final class CallQueue {
                 failure = e;
                 batch.get(i).then.accept(null, e);
             } else {
-                bytes += size(reply);
+                CommandObject<?> command = batch.get(i).command();
+                sizes.record(command, sizes.expected(command), reply);
                 batch.get(i).then.accept(reply, null);
             }
         }
-        long usual = usualBytes;
-        usualBytes = usual + (bytes / batch.size() - usual) / 4;
+        if (failures == 0) {
+            roundTrip.record(started, ended);
+        }
         long half = timeout.toNanos() / 2;
         if (failures == batch.size() && System.nanoTime() - started >= half) {
             // One time-out after the other would add up for those behind.
@@ -191,17 +224,5 @@ final class CallQueue {
             }
             first = queue.peek();
         }
-    }
-
-    private static long size(Object reply) {
-        if (reply instanceof byte[] bytes) {
-            return bytes.length;
-        }
-        if (reply instanceof List<?> list) {
-            return list.stream().mapToLong(CallQueue::size).sum();
-        }
-        return reply instanceof Map<?, ?> map
-                ? size(List.copyOf(map.keySet())) + size(List.copyOf(map.values()))
-                : Long.BYTES;
     }
 }

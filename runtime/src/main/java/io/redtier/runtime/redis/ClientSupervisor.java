@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.Transfer;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -173,6 +174,7 @@ final class ClientSupervisor implements AutoCloseable {
             if (!healthy.getAsBoolean()) {
                 suspected = true;
             }
+            Transfer.abortOverdue();
             periodic.run();
             replaceIfSuspected();
         } catch (RuntimeException | Error e) {

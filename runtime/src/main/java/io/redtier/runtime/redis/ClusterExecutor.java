@@ -69,7 +69,9 @@ final class ClusterExecutor implements CommandExecutor {
         }
         int slot = HashSlots.of(AwaitedCall.unwrap(command));
         if (slot < 0) {
-            return Dispatcher.executeAlone(() -> BorrowedConnection.of(cluster::getConnection), command);
+            try (BorrowedConnection borrowed = BorrowedConnection.of(cluster::getConnection)) {
+                return borrowed.execute(command);
+            }
         }
         HostAndPort address = cluster.getNode(slot);
         if (address == null) {

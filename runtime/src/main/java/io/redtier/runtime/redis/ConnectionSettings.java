@@ -8,7 +8,7 @@ import java.util.function.Function;
  * Settings that all connections share.
  *
  * @param bindingDirectory where credentials are mounted
- * @param commandTimeout   longest wait for the reply of one command
+ * @param commandTimeout   longest wait for the next bytes of a reply
  * @param maxConnections   connections per cluster, 1 or more
  * @param sharing          whether calls that come at the same time are sent together
  * @param retryFor         how long {@link RedisConnection.Repeat#PATIENT} calls are retried; null: during the first 5 s of an outage

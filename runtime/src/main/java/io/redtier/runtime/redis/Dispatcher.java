@@ -1,19 +1,18 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.RoundTripTime;
+import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
  * Pipelines calls of many threads to one server over few connections. A call that finds a free connection and no queue
@@ -22,7 +21,10 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
  * With many callers, a thread yields before it sends a batch and before it parks: see {@link YieldBeforePark}.
  *
  * <p>One connection, the main lane, is passed from batch to batch, so that batches grow with the load. Some more, the
- * side lanes, are for calls without a queue and for calls that wait behind a slow batch. Thread-safe.
+ * side lanes, are for calls without a queue and for calls that wait behind a slow batch.
+ *
+ * <p>Across a network, the thread with the main lane moves its batch to a side lane, and passes the main lane on before it sends.
+ * Batches then leave at even intervals, so that a call waits for a fraction of a round trip. Thread-safe.
  */
 final class Dispatcher {
     private static final int MAX_SIDE_LANES = 3;
@@ -42,9 +44,12 @@ final class Dispatcher {
     /** Together they cost about as much as one park and wake-up. */
     private static final int MAX_YIELDS = 5;
 
-    private final Supplier<BorrowedConnection> connections;
+    private static final int BATCHES_PER_ROUND_TRIP = 8;
+
+    private final Sender sender;
     private final Duration timeout;
-    private final boolean bySlot;
+    private final boolean hasSideLanes;
+    private final AtomicInteger sharedLanes;
     private final AtomicInteger mainLane = new AtomicInteger(1);
     private final AtomicInteger sideLanes;
     private final Queue<QueuedCall> queue = new ConcurrentLinkedQueue<>();
@@ -54,48 +59,56 @@ final class Dispatcher {
     /** Moving average of the duration of a batch. Lost updates do no harm. */
     private volatile long usualNanos;
 
-    /**
-     * @param connections gives a connection that goes back by being closed
-     * @param settings    its timeout is the longest wait for the replies of one batch; a call waits half of it for its
-     *                    turn
-     * @param bySlot      whether only calls of one slot may be merged
-     */
-    Dispatcher(Supplier<BorrowedConnection> connections, ConnectionSettings settings, boolean bySlot) {
-        this.connections = connections;
-        this.bySlot = bySlot;
-        this.timeout = settings.commandTimeout();
+    /** When the last batch left for a distant server. */
+    private volatile long lastSent = System.nanoTime();
+
+    /** @param sharedLanes further side lanes to a distant server, which other dispatchers use too */
+    Dispatcher(Sender sender, int maxConnections, AtomicInteger sharedLanes) {
+        this.sender = sender;
+        this.timeout = sender.timeout();
+        this.sharedLanes = sharedLanes;
         // One connection is the main lane, and one subscribes to policies.
-        this.sideLanes = new AtomicInteger(Math.min(MAX_SIDE_LANES, settings.maxConnections() - 2));
+        this.sideLanes = new AtomicInteger(Math.min(MAX_SIDE_LANES, maxConnections - 2));
+        this.hasSideLanes = sideLanes.get() > 0;
     }
 
-    /** Sends a command, by itself or in a batch, and waits for its reply. */
-    <T> T execute(CommandObject<T> command) {
+    Sender sender() {
+        return sender;
+    }
+
+    /** Sends a command of an expected size, by itself or in a batch, and waits for its reply. */
+    <T> T execute(CommandObject<T> command, long bytes) {
+        if (gap() > 0) {
+            QueuedCall own = new QueuedCall(command, bytes);
+            queue.add(own);
+            return command.getBuilder().build(await(own));
+        }
         if (queue.isEmpty()) {
             if (take(mainLane)) {
-                return onMainLane(command);
+                return onMainLane(command, bytes);
             }
             // With many callers it is soon in a batch, which is cheaper than its own round trip.
             if (lastBatch == 1 && take(sideLanes)) {
                 try {
-                    return executeAlone(connections, command);
+                    return sendAlone(command, bytes);
                 } finally {
                     sideLanes.incrementAndGet();
                 }
             }
         }
-        return command.getBuilder().build(executeQueued(new QueuedCall(command)));
+        return command.getBuilder().build(executeQueued(new QueuedCall(command, bytes)));
     }
 
-    private <T> T onMainLane(CommandObject<T> command) {
+    private <T> T onMainLane(CommandObject<T> command, long bytes) {
         if (lastBatch > 1 && yielder.letOthersRun(lastBatch) && !queue.isEmpty()) {
-            QueuedCall own = new QueuedCall(command);
+            QueuedCall own = new QueuedCall(command, bytes);
             own.take();
             sendWithOthers(own, this::passMainLaneOn);
             return command.getBuilder().build(own.result());
         }
         lastBatch = 1;
         try {
-            return executeAlone(connections, command);
+            return sendAlone(command, bytes);
         } finally {
             passMainLaneOn();
         }
@@ -115,13 +128,19 @@ final class Dispatcher {
                 passMainLaneOn();
             }
         }
+        return await(own);
+    }
+
+    private Object await(QueuedCall own) {
         own.sleep();
         if (take(mainLane)) {
             // The lane became free before this thread was seen to sleep.
             passMainLaneOn();
         }
-        long turn = System.nanoTime() + timeout.dividedBy(2).toNanos();
-        long end = turn + timeout.plus(own.timeout(timeout)).toNanos();
+        long turn = System.nanoTime() + sender.maxWait();
+        long end = turn
+                + 2 * Transfer.MAX_TIMEOUTS * timeout.toNanos()
+                + own.timeout(timeout).toNanos();
         while (!own.await(System.nanoTime() + patience(own))) {
             if (own.isQueued() && take(sideLanes)) {
                 if (own.take()) {
@@ -132,8 +151,7 @@ final class Dispatcher {
             }
             long now = System.nanoTime();
             if (now - turn >= 0 && own.giveUp()) {
-                throw new JedisException(
-                        "no connection became free", new NoSuchElementException("all connections are in use"));
+                throw WriteConnections.exhausted();
             }
             if (now - end >= 0 && own.isTaken()) {
                 // The sender should have timed out; if it hangs, its callers must not.
@@ -141,10 +159,46 @@ final class Dispatcher {
             }
         }
         if (own.leads()) {
-            yielder.letOthersRun(lastBatch);
-            sendWithOthers(own, this::passMainLaneOn);
+            lead(own);
         }
         return own.result();
+    }
+
+    /** Returns the time between batches in ns, or 0 if the main lane waits for its replies. */
+    private long gap() {
+        return hasSideLanes ? sender.roundTrip().gap(BATCHES_PER_ROUND_TRIP) : 0;
+    }
+
+    private void lead(QueuedCall own) {
+        long gap = gap();
+        if (gap == 0) {
+            yielder.letOthersRun(lastBatch);
+        }
+        AtomicInteger lane = gap == 0 ? null : awaitSideLane(gap);
+        if (lane == null) {
+            sendWithOthers(own, this::passMainLaneOn);
+            return;
+        }
+        lastSent = System.nanoTime();
+        List<QueuedCall> calls = collect(own);
+        passMainLaneOn();
+        send(calls, lane::incrementAndGet);
+    }
+
+    /** Waits until the next batch is due, and takes a side lane. Returns null if none is free within a round trip. */
+    private AtomicInteger awaitSideLane(long gap) {
+        long due = lastSent + gap;
+        for (int i = 0; i < BATCHES_PER_ROUND_TRIP; i++) {
+            RoundTripTime.sleepUntil(due);
+            if (take(sideLanes)) {
+                return sideLanes;
+            }
+            if (take(sharedLanes)) {
+                return sharedLanes;
+            }
+            due = System.nanoTime() + gap;
+        }
+        return null;
     }
 
     /** How long a thread sleeps before it checks for a slow batch, in ns. */
@@ -153,45 +207,47 @@ final class Dispatcher {
         return Math.min(queue.peek() == own ? slow : FOLLOWER_FACTOR * slow, timeout.toNanos() / 4);
     }
 
-    /** Sends a command over a connection of its own. */
-    static <T> T executeAlone(Supplier<BorrowedConnection> connections, CommandObject<T> command) {
-        try (BorrowedConnection borrowed = connections.get()) {
-            return borrowed.withTimeoutOf(command, () -> executeOn(borrowed.connection(), AwaitedCall.unwrap(command)));
-        }
-    }
-
-    private static <T> T executeOn(Connection connection, CommandObject<T> command) {
+    private <T> T sendAlone(CommandObject<T> command, long bytes) {
+        long started = System.nanoTime();
         try {
-            return connection.executeCommand(command);
-        } catch (JedisNoScriptException e) {
-            if (command instanceof ScriptCall script) {
-                return command.getBuilder().build(connection.executeCommand(script.bySource()));
+            return sender.sendAlone(command, bytes);
+        } catch (JedisException e) {
+            if (!(e instanceof JedisDataException)) {
+                failWaiting(started);
             }
             throw e;
         }
     }
 
     private void sendWithOthers(QueuedCall own, Runnable release) {
+        send(collect(own), release);
+    }
+
+    private List<QueuedCall> collect(QueuedCall own) {
         List<QueuedCall> calls = new ArrayList<>();
         calls.add(own);
-        QueuedCall next = queue.poll();
-        while (next != null) {
+        long room = (sender.large() ? CallSizes.LARGE_BATCH : CallSizes.SMALL_BATCH) - own.bytes();
+        // The next call is probably as large as the last call.
+        while (calls.size() < MAX_CALLS && room >= calls.get(calls.size() - 1).bytes()) {
+            QueuedCall next = queue.poll();
+            if (next == null) {
+                break;
+            }
             if (next.take()) {
                 calls.add(next);
+                room -= next.bytes();
             }
-            next = calls.size() < MAX_CALLS ? queue.poll() : null;
         }
         lastBatch = calls.size();
+        return calls;
+    }
+
+    private void send(List<QueuedCall> calls, Runnable release) {
         long started = System.nanoTime();
-        Batch batch = new Batch(calls, bySlot);
         try {
-            if (calls.size() > 1) {
-                PlatformThreads.run(() -> exchange(batch));
-            } else {
-                exchange(batch);
+            if (!sender.send(calls)) {
+                failWaiting(started);
             }
-        } catch (RuntimeException e) {
-            batch.fail(e);
         } finally {
             long before = usualNanos;
             usualNanos = before + (System.nanoTime() - started - before) / 8;
@@ -202,9 +258,17 @@ final class Dispatcher {
         }
     }
 
-    private void exchange(Batch batch) {
-        try (BorrowedConnection borrowed = connections.get()) {
-            batch.exchange(borrowed.connection(), batch.timeout(timeout), () -> {});
+    /** Fails the calls that have waited long behind a round trip that has timed out, so that timeouts do not add up. */
+    private void failWaiting(long started) {
+        long now = System.nanoTime();
+        if (now - started < timeout.toNanos() / 4) {
+            return;
+        }
+        for (QueuedCall call : queue) {
+            if (call.slept(now) >= timeout.toNanos() / 4 && call.take()) {
+                call.failed(WriteConnections.exhausted());
+                call.wake();
+            }
         }
     }
 

@@ -3,12 +3,14 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.util.ArrayList;
 import java.util.List;
-import redis.clients.jedis.AbstractPipeline;
-import redis.clients.jedis.Response;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.params.SetParams;
 
 /** Writes many cache entries that are Strings in one round trip. Stateless. */
 public final class EntryWrites {
+    private static final CommandObjects COMMANDS = new CommandObjects(RedisProtocol.RESP2);
     private static final Script RELEASE_ALL = Script.load("cache_release_all");
 
     private EntryWrites() {}
@@ -31,29 +33,20 @@ public final class EntryWrites {
      * Leases of writers of the origin stay.
      */
     public static void putAll(RedisConnection redis, List<Entry> entries) {
-        redis.call(
-                PipelineWrite.of(client -> {
-                    try (AbstractPipeline pipeline = client.pipelined()) {
-                        List<Response<?>> replies = new ArrayList<>(2 * entries.size() + 1);
-                        List<byte[]> leases = entries.stream()
-                                .map(entry -> ScriptValues.bytes(entry.leaseKey()))
-                                .toList();
-                        // With its source: an unknown hash would fail in the middle of the pipeline.
-                        replies.add(pipeline.eval(RELEASE_ALL.source(), leases, List.of()));
-                        for (Entry entry : entries) {
-                            SetParams ttl = SetParams.setParams().px(entry.ttlMillis());
-                            replies.add(pipeline.set(ScriptValues.bytes(entry.key()), entry.value(), ttl));
-                            if (!entry.channel().isEmpty()) {
-                                replies.add(pipeline.publish(
-                                        ScriptValues.bytes(entry.channel()), ScriptValues.bytes(entry.message())));
-                            }
-                        }
-                        pipeline.sync();
-                        // Throws the first error.
-                        replies.forEach(Response::get);
-                    }
-                    return null;
-                }),
-                Repeat.SAFE);
+        List<CommandObject<?>> commands = new ArrayList<>(2 * entries.size() + 1);
+        List<byte[]> leases = entries.stream()
+                .map(entry -> ScriptValues.bytes(entry.leaseKey()))
+                .toList();
+        // With its source: an unknown hash would fail in the middle of the pipeline.
+        commands.add(COMMANDS.eval(RELEASE_ALL.source(), leases, List.of()));
+        for (Entry entry : entries) {
+            SetParams ttl = SetParams.setParams().px(entry.ttlMillis());
+            commands.add(COMMANDS.set(ScriptValues.bytes(entry.key()), entry.value(), ttl));
+            if (!entry.channel().isEmpty()) {
+                commands.add(
+                        COMMANDS.publish(ScriptValues.bytes(entry.channel()), ScriptValues.bytes(entry.message())));
+            }
+        }
+        redis.call(new BulkCall(commands)::executeOrThrow, Repeat.SAFE);
     }
 }

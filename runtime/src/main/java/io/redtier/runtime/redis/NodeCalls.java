@@ -1,39 +1,53 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.RoundTripTime;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Runs commands on one node, with a {@link Dispatcher} for each kind of {@link Traffic}. Thread-safe. */
+/** Runs commands on one node, with a {@link Dispatcher} for the small and for the large calls of each kind of {@link Traffic}. Thread-safe. */
 final class NodeCalls {
+    private static final int MAX_SHARED_LANES = 6;
+    /** After this many batches that were larger than expected, a read counts as large. */
+    private static final int MAX_REQUEUES = 2;
+
+    private final NodeConnections connections;
+    private final CallSizes sizes = new CallSizes();
     private final ConnectionSettings settings;
     private final boolean bySlot;
     private final WriteConnections writes;
-    private final Map<Traffic, Dispatcher> dispatchers = new EnumMap<>(Traffic.class);
+    private final Map<Traffic, Dispatcher> small = new EnumMap<>(Traffic.class);
+    private final Map<Traffic, Dispatcher> large = new EnumMap<>(Traffic.class);
     /** Whether the server lacks EVALSHA_RO, or denies it. */
     private volatile boolean rejectsReadOnlyScripts;
 
     /** @param bySlot whether only calls of one hash slot may be merged */
     NodeCalls(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
+        this.connections = new NodeConnections(pool, settings, bySlot);
         this.settings = settings;
         this.bySlot = bySlot;
-        this.writes = new WriteConnections(pool, settings, bySlot);
+        this.writes = connections.writes();
+        int max = settings.maxConnections();
+        Duration timeout = settings.commandTimeout();
+        RoundTripTime roundTrip = new RoundTripTime();
+        AtomicInteger sharedLanes = new AtomicInteger(Math.min(MAX_SHARED_LANES, max / 2 - 2));
         for (Traffic traffic : Traffic.values()) {
-            dispatchers.put(traffic, new Dispatcher(() -> borrow(traffic), settings, bySlot));
+            Sender ofSmall = new Sender(connections, traffic, false, timeout, bySlot, sizes, roundTrip);
+            Sender ofLarge = new Sender(connections, traffic, true, timeout, bySlot, sizes, roundTrip);
+            small.put(traffic, new Dispatcher(ofSmall, max, sharedLanes));
+            large.put(traffic, new Dispatcher(ofLarge, max, new AtomicInteger()));
         }
     }
 
     BorrowedConnection borrow(Traffic traffic) {
-        return switch (traffic) {
-            case READ -> writes.borrowForRead();
-            case WRITE -> writes.borrow();
-            case AWAITED -> writes.borrowChecked();
-        };
+        return connections.borrow(traffic, false);
     }
 
     @SuppressWarnings("unchecked")
@@ -61,13 +75,23 @@ final class NodeCalls {
 
     private <T> T send(CommandObject<T> command, boolean shared) {
         Traffic traffic = Traffic.of(command);
-        T reply = shared
-                ? dispatchers.get(traffic).execute(command)
-                : Dispatcher.executeAlone(() -> borrow(traffic), command);
+        T reply = dispatch(command, traffic, shared, 0);
         if (traffic == Traffic.AWAITED) {
             writes.noteReply();
         }
         return reply;
+    }
+
+    private <T> T dispatch(CommandObject<T> command, Traffic traffic, boolean shared, int requeues) {
+        long bytes = Math.max(sizes.expected(command), requeues < MAX_REQUEUES ? 0 : CallSizes.LARGE_CALL);
+        Dispatcher dispatcher = (bytes < CallSizes.LARGE_CALL ? small : large).get(traffic);
+        try {
+            return shared
+                    ? dispatcher.execute(command, bytes)
+                    : dispatcher.sender().sendAlone(command, bytes);
+        } catch (UnexpectedBytes.Requeue e) {
+            return dispatch(command, traffic, shared, requeues + 1);
+        }
     }
 
     private List<Object> executeBulk(BulkCall bulk) {
@@ -86,7 +110,8 @@ final class NodeCalls {
     }
 
     private List<Object> sendBulk(BulkCall bulk) {
-        return bulk.send(() -> borrow(Traffic.of(bulk)), settings.commandTimeout(), bySlot);
+        return bulk.send(
+                isLarge -> connections.borrow(Traffic.of(bulk), isLarge), settings.commandTimeout(), bySlot, sizes);
     }
 
     /** Returns whether a read-only script has failed in a way that an ordinary script may not. */

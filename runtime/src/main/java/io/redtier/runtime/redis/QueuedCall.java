@@ -24,13 +24,30 @@ final class QueuedCall {
     private final CommandObject<?> command;
     private final Thread thread = Thread.currentThread();
     private final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
+    private final long bytes;
+    private long asleepSince;
     private Object reply;
     private RuntimeException error;
     private boolean answered;
     private volatile boolean asleep;
 
     QueuedCall(CommandObject<?> command) {
+        this(command, 0);
+    }
+
+    /** @param bytes see {@link CallSizes#expected} */
+    QueuedCall(CommandObject<?> command, long bytes) {
         this.command = command;
+        this.bytes = bytes;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns how long its thread has slept, in ns. */
+    long slept(long now) {
+        return asleep ? now - asleepSince : 0;
     }
 
     CommandObject<?> command() {
@@ -57,6 +74,7 @@ final class QueuedCall {
 
     /** From now on its thread must be woken; to be called before the last check. */
     void sleep() {
+        asleepSince = System.nanoTime();
         asleep = true;
     }
 
@@ -100,7 +118,7 @@ final class QueuedCall {
     /** Lets its thread go on with the reply or the error. */
     void wake() {
         state.set(State.DONE);
-        if (asleep) {
+        if (asleep && !thread.equals(Thread.currentThread())) {
             LockSupport.unpark(thread);
         }
     }

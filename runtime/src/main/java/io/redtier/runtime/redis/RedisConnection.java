@@ -7,9 +7,7 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
 import io.redtier.runtime.document.ZoneHint;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -71,7 +69,7 @@ public final class RedisConnection implements AutoCloseable {
     private volatile boolean closed;
     private final ConnectionHandover handover = new ConnectionHandover(this);
     private final UnfinishedWork unfinishedWork = new UnfinishedWork();
-    private final Map<CallQueue.Kind, CallQueue> queues = new EnumMap<>(CallQueue.Kind.class);
+    private final CallQueues queues;
 
     /** Starts to connect in the background; Redis need not be there. */
     public RedisConnection(String cluster, ClusterEntry entry, ConnectionSettings settings, MeterRegistry meters) {
@@ -101,14 +99,12 @@ public final class RedisConnection implements AutoCloseable {
         this.channels = new Channels(entry, settings, supervisor, calls, () -> primaries, subscriptions);
         this.retries = new Retries(settings.retryFor(), supervisor, key -> clustered ? nodes.owner(slot(key)) : null);
         this.loopRoutes = new LoopRoutes(entry, settings, () -> closed ? null : primaries, nodes, calls);
-        for (CallQueue.Kind kind : CallQueue.Kind.values()) {
-            queues.put(kind, new CallQueue(this, kind, settings.commandTimeout()));
-        }
+        this.queues = new CallQueues(this, settings.commandTimeout());
     }
 
     /** Calls whose callers hold no thread. */
-    CallQueue queue(CallQueue.Kind kind) {
-        return queues.get(kind);
+    CallQueues queues() {
+        return queues;
     }
 
     LoopRoutes loopRoutes() {

@@ -2,7 +2,6 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.util.List;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Pipelines many calls of one script in one round trip, on a Redis Cluster in one per node. Stateless. */
 public final class ScriptBatch {
@@ -33,17 +32,6 @@ public final class ScriptBatch {
         BulkCall all = new BulkCall(calls.stream()
                 .map(call -> new ScriptCall(script, call.keys(), call.args(), null))
                 .toList());
-        return redis.call(
-                calls.get(0).keys().get(0),
-                client -> {
-                    List<Object> replies = client.executeCommand(all);
-                    for (Object reply : replies) {
-                        if (reply instanceof JedisException refusal) {
-                            throw refusal;
-                        }
-                    }
-                    return replies;
-                },
-                repeat);
+        return redis.call(calls.get(0).keys().get(0), all::executeOrThrow, repeat);
     }
 }

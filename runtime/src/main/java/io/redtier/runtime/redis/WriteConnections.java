@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import java.util.NoSuchElementException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -21,12 +22,14 @@ final class WriteConnections {
     /** Callers wait here instead of in the pool, which interrupts its waiting threads when a reconnect closes it. */
     private final Semaphore connections;
 
+    private final Consumer<Semaphore> awaitConnection;
     private final String checkScript;
     private final long maxWaitNanos;
     private volatile long lastReply = System.nanoTime() - RECENT_NANOS;
 
     /** @param bySlot whether the node may be a shard, whose replicas redirect commands */
-    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
+    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot, Consumer<Semaphore> awaitConnection) {
+this.awaitConnection = awaitConnection;
         // A replica rejects a script that declares flags without no-writes.
         this.checkScript = bySlot ? "return 1" : "#!lua flags=allow-oom\nreturn 1";
         this.pool = pool;
@@ -41,7 +44,7 @@ final class WriteConnections {
     }
 
     BorrowedConnection borrowForRead() {
-        acquire(connections);
+        awaitConnection.accept(connections);
         return take(connections::release);
     }
 
@@ -101,9 +104,9 @@ final class WriteConnections {
     }
 
     private void acquireForWrite() {
-        acquire(permits);
+        acquire(permits, maxWaitNanos);
         try {
-            acquire(connections);
+            awaitConnection.accept(connections);
         } catch (RuntimeException | Error e) {
             permits.release();
             throw e;
@@ -116,8 +119,8 @@ final class WriteConnections {
     }
 
     /** Like a call, the wait is not interruptible. */
-    private void acquire(Semaphore free) {
-        if (free.tryAcquire()) {
+    static void acquire(Semaphore free, long maxWaitNanos) {
+        if (!free.isFair() && free.tryAcquire()) {
             return;
         }
         long end = System.nanoTime() + maxWaitNanos;
@@ -134,8 +137,13 @@ final class WriteConnections {
             Thread.currentThread().interrupt();
         }
         if (!acquired) {
-            throw new JedisException(
-                    "no connection became free", new NoSuchElementException("all connections are in use"));
+            throw exhausted();
         }
+    }
+
+    /** Returns the failure of a call that was not sent, in the form that the pool uses. */
+    static JedisException exhausted() {
+        return new JedisException(
+                "no connection became free", new NoSuchElementException("all connections are in use"));
     }
 }

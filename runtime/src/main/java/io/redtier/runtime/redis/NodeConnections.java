@@ -1,0 +1,103 @@
+package io.redtier.runtime.redis;
+
+import io.redtier.runtime.redis.flow.Transfer;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Lends the connections of one node, so that large transfers leave some to small calls. A silent node fails the calls that hold the
+ * connections. Until that happens, the node is only busy, and borrowers keep waiting. Thread-safe.
+ */
+final class NodeConnections {
+    private final ConnectionSettings settings;
+    private final long timeoutNanos;
+    private final WriteConnections writes;
+    private final Semaphore largeReads;
+    private final Semaphore largeWrites;
+    private final Set<Connection> discarded = ConcurrentHashMap.newKeySet();
+    private volatile long lastTimeout = System.nanoTime();
+
+    NodeConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
+        this.settings = settings;
+        this.timeoutNanos = settings.commandTimeout().toNanos();
+        this.writes = new WriteConnections(pool, settings, bySlot, this::awaitConnection);
+        int share = Math.max(1, settings.maxConnections() * 3 / 8);
+        this.largeReads = new Semaphore(share, true);
+        this.largeWrites = new Semaphore(share, true);
+    }
+
+    WriteConnections writes() {
+        return writes;
+    }
+
+    BorrowedConnection borrow(Traffic traffic, boolean large) {
+        if (!large) {
+            return borrow(traffic);
+        }
+        Semaphore permits = traffic == Traffic.READ ? largeReads : largeWrites;
+        long since = System.nanoTime();
+        WriteConnections.acquire(permits, Transfer.MAX_TIMEOUTS * timeoutNanos);
+        try {
+            if (lastTimeout - since > 0) {
+                throw WriteConnections.exhausted();
+            }
+            return borrow(traffic).afterReturn(permits::release);
+        } catch (RuntimeException | Error e) {
+            permits.release();
+            throw e;
+        }
+    }
+
+    private BorrowedConnection borrow(Traffic traffic) {
+        long since = System.nanoTime();
+        try {
+            BorrowedConnection borrowed =
+                    switch (traffic) {
+                        case READ -> writes.borrowForRead();
+                        case WRITE -> writes.borrow();
+                        case AWAITED -> writes.borrowChecked();
+                    };
+            return borrowed.afterReturn(() -> {
+                if (borrowed.connection().isBroken() && !discarded.remove(borrowed.connection())) {
+                    failed(since);
+                }
+            });
+        } catch (JedisException e) {
+            failed(since);
+            throw e;
+        }
+    }
+
+    /** Notes that the borrower has broken a connection deliberately. */
+    void discard(BorrowedConnection borrowed) {
+        discarded.add(borrowed.connection());
+    }
+
+    private void failed(long since) {
+        long now = System.nanoTime();
+        if (now - since >= timeoutNanos / 4) {
+            lastTimeout = now;
+        }
+    }
+
+    private void awaitConnection(Semaphore free) {
+        long since = System.nanoTime();
+        while (true) {
+            try {
+                WriteConnections.acquire(free, timeoutNanos / 2); return;
+            } catch (JedisException e) {
+                // A paused write can hold a single connection without timing out.
+                boolean waits = settings.sharing() && settings.maxConnections() > 1;
+                if (!waits
+                        || lastTimeout - since > 0
+                        || System.nanoTime() - since >= Transfer.MAX_TIMEOUTS * timeoutNanos) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

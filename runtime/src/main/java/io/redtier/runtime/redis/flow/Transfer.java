@@ -1,0 +1,100 @@
+package io.redtier.runtime.redis.flow;
+
+import io.redtier.runtime.thread.DaemonThreads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/**
+ * Bounds the duration of a use of a connection. A socket's timeout detects silence, but neither a reply that trickles nor a blocked write.
+ * Used by one thread at a time, except for {@link #abortOverdue}.
+ */
+public final class Transfer {
+    /** A transfer, or a wait for other transfers, takes at most this many command timeouts. */
+    public static final int MAX_TIMEOUTS = 10;
+
+    private static final Set<Transfer> RUNNING = ConcurrentHashMap.newKeySet();
+
+    private final Connection connection;
+    private final long latestEnd;
+    private volatile long deadline;
+    private volatile boolean aborted;
+
+    private Transfer(Connection connection, long nanos) {
+        this.connection = connection;
+        this.latestEnd = System.nanoTime() + nanos;
+        this.deadline = latestEnd;
+    }
+
+    /**
+     * Begins a transfer, which the caller must {@link #end}.
+     *
+     * @param connection has the command timeout
+     * @param silence how long the calls wait for the next bytes, if that is longer
+     */
+    public static Transfer begin(Connection connection, Duration silence) {
+        long timeout = TimeUnit.MILLISECONDS.toNanos(connection.getSoTimeout());
+        Transfer transfer = new Transfer(connection, Math.max(MAX_TIMEOUTS * timeout, silence.toNanos() + timeout));
+        RUNNING.add(transfer);
+        return transfer;
+    }
+
+    /** Bounds the next write. */
+    public void writeWithin(long nanos) {
+        long now = System.nanoTime();
+        deadline = now + Math.min(nanos, latestEnd - now);
+    }
+
+    /** Ends the bound of {@link #writeWithin}. */
+    public void written() {
+        deadline = latestEnd;
+    }
+
+    /** Throws after an abort. Jedis would reconnect for the next command, so that replies would reach the wrong calls. */
+    public void check() {
+        if (aborted) {
+            throw tooSlow(null);
+        }
+    }
+
+    /** Returns the exception to report for a failure of the connection. */
+    public RuntimeException explain(RuntimeException failure) {
+        return aborted ? tooSlow(failure) : failure;
+    }
+
+    private static JedisConnectionException tooSlow(Throwable cause) {
+        return new JedisConnectionException(
+                "the transfer was too slow; check the network, or increase commandTimeout", cause);
+    }
+
+    public void end() {
+        if (!RUNNING.remove(this)) {
+            connection.setBroken();
+        }
+    }
+
+    /** Closes the connections of all overdue transfers in this process. Does not block. */
+    public static void abortOverdue() {
+        long now = System.nanoTime();
+        for (Transfer transfer : RUNNING) {
+            if (now - transfer.deadline > 0 && RUNNING.remove(transfer)) {
+                transfer.aborted = true;
+                // Closing a TLS socket can wait for the node.
+                DaemonThreads.create(transfer::disconnect, "redtier-abort-transfer")
+                        .start();
+            }
+        }
+    }
+
+    private void disconnect() {
+        try {
+            connection.forceDisconnect();
+        } catch (IOException e) {
+            // The connection is marked as broken, so its pool discards it.
+        }
+    }
+}
