@@ -12,7 +12,7 @@ import redis.clients.jedis.CommandObject;
 
 /**
  * Calls Redis from one event loop without blocking it, over two pipelined connections per primary, so that reads do not wait
- * behind paused scripts. This class handles only
+ * behind paused scripts. Large reads open a third connection. This class handles only
  * the usual case: a healthy node with an open connection. It never waits for a connection, follows a redirection or
  * repeats a call. The caller passes such calls to {@link RedisConnection} in another thread.
  *
@@ -32,6 +32,7 @@ public final class LoopCalls implements AutoCloseable {
     private final EventLoop loop;
     private final Map<Route, LoopConnection> forReads = new HashMap<>();
     private final Map<Route, LoopConnection> forScripts = new HashMap<>();
+    private final Map<Route, LoopConnection> forLargeReads = new HashMap<>();
     private final Runnable collector = this::collect;
 
     /** The connections with calls to send. While there are any, {@link #collect} is scheduled. */
@@ -62,7 +63,7 @@ public final class LoopCalls implements AutoCloseable {
      * @return false if the call is not accepted, so that {@code then} is not called
      */
     public boolean eval(RedisConnection redis, ScriptCall call, Consumer<Object> then) {
-        return send(redis, call.keys().get(0), call, then);
+        return send(redis, call.keys().get(0), call, 0, then);
     }
 
     /**
@@ -76,15 +77,18 @@ public final class LoopCalls implements AutoCloseable {
                 redis,
                 key,
                 PipelinedCalls.readStart(key, longest, false),
+                longest,
                 reply -> then.accept(reply == NOT_EXECUTED ? reply : PipelinedCalls.string(reply)));
     }
 
-    private boolean send(RedisConnection redis, String key, CommandObject<?> command, Consumer<Object> then) {
+    private boolean send(
+            RedisConnection redis, String key, CommandObject<?> command, int bytes, Consumer<Object> then) {
         Route route = closed ? null : redis.loopRoutes().find(key);
         if (route == null) {
             return false;
         }
-        Map<Route, LoopConnection> connections = command instanceof ScriptCall ? forScripts : forReads;
+        Map<Route, LoopConnection> reads = bytes < CallSizes.LARGE_CALL ? forReads : forLargeReads;
+        Map<Route, LoopConnection> connections = command instanceof ScriptCall ? forScripts : reads;
         LoopConnection connection = connections.get(route);
         if (connection == null) {
             connection = new LoopConnection(
@@ -92,7 +96,7 @@ public final class LoopCalls implements AutoCloseable {
             connections.put(route, connection);
             connection.open();
         }
-        if (!connection.offer(command, then)) {
+        if (!connection.offer(new QueuedCall(command, bytes), then)) {
             return false;
         }
         collected++;
@@ -127,6 +131,7 @@ public final class LoopCalls implements AutoCloseable {
     public void close() {
         closed = true;
         List.copyOf(forReads.values()).forEach(LoopConnection::close);
+        List.copyOf(forLargeReads.values()).forEach(LoopConnection::close);
         List.copyOf(forScripts.values()).forEach(LoopConnection::close);
     }
 }

@@ -7,6 +7,8 @@ import io.redtier.runtime.protocol.ReplyDecoder;
 import io.redtier.runtime.redis.Clients.Endpoint;
 import io.redtier.runtime.redis.LoopRoutes.Route;
 import io.redtier.runtime.redis.RoundTrip.Call;
+import io.redtier.runtime.redis.flow.SendWindow;
+import io.redtier.runtime.redis.flow.Transfer;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
@@ -19,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -28,10 +29,6 @@ import redis.clients.jedis.exceptions.JedisException;
 final class LoopConnection implements EventLoop.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(LoopConnection.class);
 
-    /** Bounds the memory of the replies that are held until their round trip is complete. */
-    private static final int MAX_CALLS = 64;
-
-    private static final int MAX_IN_FLIGHT = 4;
     private static final int MAX_REPLY_BYTES = 1 << 20;
 
     /** No call waits for the connection, so a TLS handshake may take its time in a JVM that has just started. */
@@ -62,6 +59,7 @@ final class LoopConnection implements EventLoop.Receiver {
     private final Consumer<LoopConnection> sendSoon;
     private final Runnable forget;
     private final ReplyDecoder decoder = new ReplyDecoder(MAX_REPLY_BYTES);
+    private final SendWindow window = new SendWindow();
     private final List<Call> unsent = new ArrayList<>();
     private final Queue<RoundTrip> inFlight = new ArrayDeque<>();
 
@@ -71,7 +69,8 @@ final class LoopConnection implements EventLoop.Receiver {
     private State state = State.OPENING;
     private EventLoop.Socket socket;
     private CommandEncoder handshake;
-    private int lastSize;
+    private boolean flushScheduled;
+    private long lastReceived = System.nanoTime();
     private long lastUse = System.nanoTime();
 
     /** Whether nothing has arrived since {@link #check} found an overdue round trip. */
@@ -123,22 +122,19 @@ final class LoopConnection implements EventLoop.Receiver {
     }
 
     /** Queues a call until {@link #flush}, or returns false if the connection is not ready. */
-    boolean offer(CommandObject<?> command, Consumer<Object> then) {
-        return state == State.READY && unsent.add(new Call(new QueuedCall(command), then));
+    boolean offer(QueuedCall call, Consumer<Object> then) {
+        return state == State.READY && unsent.add(new Call(call, then));
     }
 
-    /** Sends the queued calls. While a round trip is in flight, the next one waits until it is half as large. */
+    /** Sends the queued calls, as far as the {@link SendWindow} allows. */
     void flush() {
         try {
-            while (state == State.READY
-                    && !unsent.isEmpty()
-                    && inFlight.size() < MAX_IN_FLIGHT
-                    && (inFlight.isEmpty() || unsent.size() >= lastSize / 2)) {
-                List<Call> next = unsent.subList(0, Math.min(unsent.size(), MAX_CALLS));
+            while (state == State.READY && !unsent.isEmpty() && isDue()) {
+                List<Call> next = RoundTrip.first(unsent);
                 RoundTrip trip = new RoundTrip(new ArrayList<>(next), routes.hasSlots());
                 ByteBuffer commands = trip.encode();
                 inFlight.add(trip);
-                lastSize = next.size();
+                window.sent(next.size(), trip.bytes(), trip.started());
                 lastUse = trip.started();
                 next.clear();
                 socket.write(commands);
@@ -148,9 +144,24 @@ final class LoopConnection implements EventLoop.Receiver {
         }
     }
 
+    private boolean isDue() {
+        long delay = window.delay(unsent.size(), System.nanoTime());
+        if (delay > 0 && !flushScheduled) {
+            flushScheduled = true;
+            loop.schedule(this::flushAfterDelay, delay);
+        }
+        return delay == 0;
+    }
+
+    private void flushAfterDelay() {
+        flushScheduled = false;
+        flush();
+    }
+
     @Override
     public void received(ByteBuffer bytes) {
         silent = false;
+        lastReceived = System.nanoTime();
         try {
             while (state != State.CLOSED && bytes.hasRemaining()) {
                 Object reply = decoder.next(bytes);
@@ -184,6 +195,7 @@ final class LoopConnection implements EventLoop.Receiver {
         }
         if (trip.add(reply)) {
             inFlight.remove();
+            window.answered(trip.bytes(), trip.started(), lastReceived);
             trip.complete(this::outcome);
             if (state == State.READY) {
                 routes.succeeded(route, trip.started());
@@ -222,7 +234,7 @@ final class LoopConnection implements EventLoop.Receiver {
         RoundTrip oldest = inFlight.peek();
         boolean unused = now - lastUse > (state == State.OPENING ? OPEN_NANOS : IDLE_NANOS);
         if (oldest != null) {
-            checkDeadline(now - oldest.started());
+            checkDeadline(now - oldest.started(), now - lastReceived);
         } else if (unused || state == State.DRAINING || !routes.isCurrent(route)) {
             close();
         } else {
@@ -230,10 +242,13 @@ final class LoopConnection implements EventLoop.Receiver {
         }
     }
 
-    private void checkDeadline(long age) {
+    private void checkDeadline(long age, long sinceReceived) {
         long timeout = routes.timeoutNanos();
-        if (age < timeout) {
-            checkAfter(timeout - age);
+        long silence = Math.min(age, sinceReceived);
+        if (silence < timeout && age >= Transfer.MAX_TIMEOUTS * timeout) {
+            closed(new SocketTimeoutException("the reply was too slow; check the network"));
+        } else if (silence < timeout) {
+            checkAfter(timeout - silence);
         } else if (!silent) {
             // The event loop itself may have been paused or busy, while the replies wait in the socket.
             silent = true;

@@ -18,9 +18,15 @@ import redis.clients.jedis.exceptions.JedisException;
 final class RoundTrip {
     private static final Logger LOG = LoggerFactory.getLogger(RoundTrip.class);
 
+    /** These limits bound the memory of the replies that are held until their round trip is complete. */
+    private static final int MAX_CALLS = 64;
+
+    private static final int MAX_BYTES = 2 << 20;
+
     private final List<Call> calls;
     private final List<Batch.Part> parts;
     private final long started = System.nanoTime();
+    private long bytes;
     private int replies;
 
     /** A call, and the receiver of its outcome. */
@@ -40,9 +46,25 @@ final class RoundTrip {
         List<QueuedCall> queued = new ArrayList<>(calls.size());
         for (Call call : calls) {
             queued.add(call.queued);
+            bytes += call.queued.bytes();
         }
         this.calls = calls;
         this.parts = new Batch(queued, bySlot).parts();
+    }
+
+    /** Returns a view of the first calls that fill a round trip. */
+    static List<Call> first(List<Call> calls) {
+        int count = 0;
+        long bytes = 0;
+        while (count < Math.min(calls.size(), MAX_CALLS) && bytes < MAX_BYTES) {
+            bytes += calls.get(count++).queued.bytes();
+        }
+        return calls.subList(0, count);
+    }
+
+    /** Returns the maximum size of the replies. */
+    long bytes() {
+        return bytes;
     }
 
     /** Returns {@link System#nanoTime} before it was sent. */
