@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.SlowLink;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Readers and writers of few keys at once, in two instances: no read that starts after a change has been completed gets
  * an older value, wherever it comes from.
+ *
+ * <p>{@code -Dhistories.slowLink=true} runs all cases of {@link #noReadIsOlderThanACompletedChange} with large values on a slow link.
  */
 @Timeout(180)
 class CacheHistoriesIT {
@@ -64,6 +68,21 @@ class CacheHistoriesIT {
 
         private volatile long current;
 
+        private final int padding;
+
+        Thing(int padding) {
+            this.padding = padding;
+        }
+
+        /** Every other value is padded, so that a key's calls change between the connections for small and large calls. */
+        String text(long value) {
+            return value + ":" + "x".repeat(value % 2 == 0 ? padding : 0);
+        }
+
+        static long value(String text) {
+            return Long.parseLong(text.substring(0, text.indexOf(':')));
+        }
+
         static long newValue() {
             return NEXT.incrementAndGet();
         }
@@ -87,23 +106,43 @@ class CacheHistoriesIT {
             refresh ahead      | "ttl": "100ms", "strategy": "RefreshAhead", "refreshAhead": {"threshold": "50ms"}
             """)
     void noReadIsOlderThanACompletedChange(String name, String cache) throws Exception {
-        RedisServers.Server server = servers.primary();
+        if (Boolean.getBoolean("histories.slowLink")) {
+            checkOnSlowLink(cache, CALLS / 2);
+        } else {
+            check(servers.primary().address(), cache, 0, CALLS);
+        }
+    }
+
+    @Test
+    void noReadIsOlderThanACompletedChangeWithLargeValuesOnASlowLink() throws Exception {
+        checkOnSlowLink("\"ttl\": \"1h\", \"strategy\": \"WriteThrough\"", CALLS / 8);
+    }
+
+    private static void checkOnSlowLink(String cache, int calls) throws Exception {
+        try (SlowLink link = new SlowLink(servers.primary().port(), Duration.ofMillis(2))) {
+            link.limitRequests(25_000_000);
+            link.limitReplies(25_000_000);
+            check(link.address(), cache, 900_000, calls);
+        }
+    }
+
+    private static void check(String address, String cache, int padding, int calls) throws Exception {
         List<Thing> things = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
-            things.add(new Thing());
+            things.add(new Thing(padding));
         }
         Queue<String> violations = new ConcurrentLinkedQueue<>();
         AtomicLong hits = new AtomicLong();
         ExecutorService executor = Executors.newFixedThreadPool(THREADS);
-        try (Redtier one = instance(server, cache);
-                Redtier other = instance(server, cache)) {
+        try (Redtier one = instance(address, cache);
+                Redtier other = instance(address, cache)) {
             Instances.awaitConnected(one);
             Instances.awaitConnected(other);
             List<Future<?>> workers = new ArrayList<>();
             for (int thread = 0; thread < THREADS; thread++) {
-                Cache<Long> versions = (thread % 2 == 0 ? one : other).cache("products", Long.class);
+                Cache<String> versions = (thread % 2 == 0 ? one : other).cache("products", String.class);
                 workers.add(executor.submit(() -> {
-                    for (int call = 0; call < CALLS; call++) {
+                    for (int call = 0; call < calls; call++) {
                         int key = ThreadLocalRandom.current().nextInt(KEYS);
                         act(versions, Integer.toString(key), things.get(key), violations, hits);
                     }
@@ -136,7 +175,7 @@ class CacheHistoriesIT {
             """)
     void noReadIsOlderThanACompletedChangeAcrossOutages(String name, String cache) throws Exception {
         RedisServers.Server server = servers.primary();
-        Thing thing = new Thing();
+        Thing thing = new Thing(0);
         Queue<String> violations = new ConcurrentLinkedQueue<>();
         AtomicLong hits = new AtomicLong();
         AtomicBoolean over = new AtomicBoolean();
@@ -152,7 +191,7 @@ class CacheHistoriesIT {
             AtomicBoolean down = new AtomicBoolean();
             List<Future<?>> workers = new ArrayList<>();
             for (int thread = 0; thread < THREADS; thread++) {
-                Cache<Long> versions = (thread % 2 == 0 ? one : other).cache("products", Long.class);
+                Cache<String> versions = (thread % 2 == 0 ? one : other).cache("products", String.class);
                 workers.add(executor.submit(() -> {
                     while (!over.get()) {
                         int dice = ThreadLocalRandom.current().nextInt(3, 20);
@@ -188,7 +227,7 @@ class CacheHistoriesIT {
     }
 
     /** A change is complete when Redis has confirmed its invalidation, or when no Redis holds an older value. */
-    private static void changeDespiteOutage(Cache<Long> cache, Thing thing, AtomicBoolean down) {
+    private static void changeDespiteOutage(Cache<String> cache, Thing thing, AtomicBoolean down) {
         int place;
         boolean withoutRedis;
         synchronized (thing) {
@@ -200,14 +239,14 @@ class CacheHistoriesIT {
         }
     }
 
-    private static Redtier instance(RedisServers.Server server, String cache) {
+    private static Redtier instance(String address, String cache) {
         return Instances.patient()
-                .document(cacheDocument(server.address(), cache))
+                .document(cacheDocument(address, cache))
                 .maxConnections(THREADS)
                 .build();
     }
 
-    private static void act(Cache<Long> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits) {
+    private static void act(Cache<String> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits) {
         int dice = ThreadLocalRandom.current().nextInt(20);
         if (dice <= 3) {
             change(cache, key, thing, dice);
@@ -217,37 +256,38 @@ class CacheHistoriesIT {
     }
 
     private static void read(
-            Cache<Long> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits, int dice) {
+            Cache<String> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits, int dice) {
         int floor = thing.completed.get();
-        CacheLoader<Long> loader = id -> {
+        CacheLoader<String> loader = id -> {
             long read = thing.current;
             dawdle();
-            return read;
+            return thing.text(read);
         };
-        Lookup<Long> found = dice <= 6
+        Lookup<String> found = dice <= 6
                 ? cache.getAll(List.of(key), keys -> Map.of(key, loader.load(key)))
                         .get(key)
                 : cache.get(key, loader);
         if (found.source() == Lookup.Source.HIT) {
             hits.incrementAndGet();
         }
-        int place = thing.order.get(found.value());
+        int place = thing.order.get(Thing.value(found.value()));
         if (place < floor) {
-            violations.add(found + " is change " + place + ", but change " + floor + " had been completed before");
+            violations.add(
+                    found.source() + " is change " + place + ", but change " + floor + " had been completed before");
         }
     }
 
-    private static void change(Cache<Long> cache, String key, Thing thing, int kind) {
+    private static void change(Cache<String> cache, String key, Thing thing, int kind) {
         AtomicInteger place = new AtomicInteger();
-        CacheWriter<Long> writer = (id, written) -> {
+        CacheWriter<String> writer = (id, written) -> {
             dawdle();
-            place.set(thing.commit(written));
+            place.set(thing.commit(Thing.value(written)));
             dawdle();
             if (kind == 1) {
                 throw new Unsure();
             }
         };
-        long value = Thing.newValue();
+        String value = thing.text(Thing.newValue());
         try {
             if (kind == 0 || kind == 3) {
                 writer.write(key, value);
