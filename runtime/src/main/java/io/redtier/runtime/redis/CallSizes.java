@@ -21,6 +21,10 @@ final class CallSizes {
 
     long expected(CommandObject<?> call) {
         CommandObject<?> command = AwaitedCall.unwrap(call);
+        if (command instanceof ScriptCall script && script.merge() != null) {
+            // Decisions of rate limits are small.
+            return 0;
+        }
         return ofRequest(command)
                 + (replies.isEmpty() ? 0 : replies.expected(hash(command, true), hash(command, false)));
     }
