@@ -20,6 +20,8 @@ final class NodeConnections {
     private final Semaphore largeWrites;
     private final Set<Connection> discarded = ConcurrentHashMap.newKeySet();
     private volatile long lastTimeout = System.nanoTime();
+    /** Paused writes time out too, which must not fail the reads that wait for other reads. */
+    private volatile long lastReadTimeout = lastTimeout;
 
     NodeConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot) {
         this.settings = settings;
@@ -42,7 +44,7 @@ final class NodeConnections {
         long since = System.nanoTime();
         WriteConnections.acquire(permits, Transfer.MAX_TIMEOUTS * timeoutNanos);
         try {
-            if (lastTimeout - since > 0) {
+            if ((traffic == Traffic.READ ? lastReadTimeout : lastTimeout) - since > 0) {
                 throw WriteConnections.exhausted();
             }
             return borrow(traffic).afterReturn(permits::release);
@@ -63,11 +65,11 @@ final class NodeConnections {
                     };
             return borrowed.afterReturn(() -> {
                 if (borrowed.connection().isBroken() && !discarded.remove(borrowed.connection())) {
-                    failed(since);
+                    failed(traffic, since);
                 }
             });
         } catch (JedisException e) {
-            failed(since);
+            failed(traffic, since);
             throw e;
         }
     }
@@ -77,10 +79,13 @@ final class NodeConnections {
         discarded.add(borrowed.connection());
     }
 
-    private void failed(long since) {
+    private void failed(Traffic traffic, long since) {
         long now = System.nanoTime();
         if (now - since >= timeoutNanos / 4) {
             lastTimeout = now;
+            if (traffic == Traffic.READ) {
+                lastReadTimeout = now;
+            }
         }
     }
 
@@ -88,7 +93,8 @@ final class NodeConnections {
         long since = System.nanoTime();
         while (true) {
             try {
-                WriteConnections.acquire(free, timeoutNanos / 2); return;
+                WriteConnections.acquire(free, timeoutNanos / 2);
+                return;
             } catch (JedisException e) {
                 // A paused write can hold a single connection without timing out.
                 boolean waits = settings.sharing() && settings.maxConnections() > 1;

@@ -28,8 +28,12 @@ final class WriteConnections {
     private volatile long lastReply = System.nanoTime() - RECENT_NANOS;
 
     /** @param bySlot whether the node may be a shard, whose replicas redirect commands */
-    WriteConnections(Supplier<Connection> pool, ConnectionSettings settings, boolean bySlot, Consumer<Semaphore> awaitConnection) {
-this.awaitConnection = awaitConnection;
+    WriteConnections(
+            Supplier<Connection> pool,
+            ConnectionSettings settings,
+            boolean bySlot,
+            Consumer<Semaphore> awaitConnection) {
+        this.awaitConnection = awaitConnection;
         // A replica rejects a script that declares flags without no-writes.
         this.checkScript = bySlot ? "return 1" : "#!lua flags=allow-oom\nreturn 1";
         this.pool = pool;
