@@ -41,7 +41,7 @@ ENV MALLOC_ARENA_MAX=1 MALLOC_TRIM_THRESHOLD_=131072
 EXPOSE 8080 9901
 # Any other user will do as well: nothing is written.
 USER 1001:0
-ENTRYPOINT ["java", "@/deployments/jvm.options", "-jar", "/deployments/sidecar.jar"]
+ENTRYPOINT ["/bin/sh", "/deployments/start-sidecar"]
 # Last, so that another version has the same layers.
 ARG BASE
 ARG VERSION=unreleased

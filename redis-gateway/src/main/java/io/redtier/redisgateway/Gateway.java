@@ -1,5 +1,6 @@
 package io.redtier.redisgateway;
 
+import io.netty.util.NettyRuntime;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -40,6 +41,7 @@ public final class Gateway implements AutoCloseable {
         NodeDirectory directory = new NodeDirectory(config);
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
+                .setEventLoopPoolSize(2 * NettyRuntime.availableProcessors())
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
         Gateway gateway = new Gateway(vertx);
@@ -57,8 +59,7 @@ public final class Gateway implements AutoCloseable {
         try {
             vertx.deployVerticle(
                             () -> new GatewayVerticle(config, host, directory),
-                            new DeploymentOptions()
-                                    .setInstances(Runtime.getRuntime().availableProcessors()))
+                            new DeploymentOptions().setInstances(NettyRuntime.availableProcessors()))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();

@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -29,7 +30,7 @@ final class EventLoops {
      * an event loop has, the more of them share a round trip to Redis.
      */
     static int count() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        return Math.max(1, NettyRuntime.availableProcessors() / 2);
     }
 
     /**
@@ -37,7 +38,7 @@ final class EventLoops {
      * near cache and reserved tokens need no other thread, so one event loop would leave the second CPU idle.
      */
     static int proxyCount() {
-        return Math.max(count(), Math.min(2, Runtime.getRuntime().availableProcessors()));
+        return Math.max(count(), Math.min(2, NettyRuntime.availableProcessors()));
     }
 
     /** @throws IllegalStateException if the future fails or takes too long */

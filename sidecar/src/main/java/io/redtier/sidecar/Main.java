@@ -4,6 +4,8 @@ import io.redtier.sidecar.config.LogFormat;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.config.SidecarConfig.InvalidConfigException;
+import io.redtier.sidecar.memory.OutOfMemoryExit;
+import io.redtier.sidecar.memory.Processors;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,7 @@ public final class Main {
 
     /** Sets up logging and the system properties. Every program of the image calls this first. */
     public static void configureJvm() {
+        Processors.configure();
         // Buffers are taken from the system 256 KiB at a time, not 4 MiB, since the container is small.
         if (System.getProperty(CHUNKS) == null) {
             System.setProperty(CHUNKS, "5");
@@ -39,6 +42,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         configureJvm();
+        OutOfMemoryExit.install();
         if (arguments.length > 0 && arguments[0].equals("ratelimit")) {
             startRateLimitService();
             return;

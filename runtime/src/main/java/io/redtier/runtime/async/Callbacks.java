@@ -19,7 +19,11 @@ import org.slf4j.LoggerFactory;
  */
 final class Callbacks implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
-    private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
+    private static final int THREADS = (int) Math.max(
+            2,
+            Math.min(
+                    Runtime.getRuntime().availableProcessors(),
+                    Runtime.getRuntime().maxMemory() / (8 << 20)));
     private static final int MAX_THREADS = 256;
     private static final long IDLE_SECONDS = 10;
     private static final long PATIENCE_MILLIS = 10;

@@ -23,6 +23,8 @@ final class JvmOptions {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseCompactObjectHeaders",
+                // The C library would keep freed network buffers, which count toward the memory limit.
+                "-XX:TrimNativeHeapInterval=1000",
                 // Less inlining more than halves the JIT compiler's work under the first load, and saves memory.
                 "-XX:InlineSmallCode=1000",
                 "-XX:FreqInlineSize=150",

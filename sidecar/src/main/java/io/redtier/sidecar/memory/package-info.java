@@ -1,0 +1,2 @@
+/** Keeps the sidecar within the memory limit of its container. */
+package io.redtier.sidecar.memory;
