@@ -27,6 +27,7 @@ spec:
             - {name: redtier-metrics, containerPort: 15901, protocol: TCP}
           startupProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 60}
           readinessProbe: {httpGet: {path: /health/ready, port: 15901}, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 1}
+          livenessProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 10, timeoutSeconds: 3, failureThreshold: 6}
           resources: {requests: {cpu: 50m, memory: 96Mi}, limits: {memory: 192Mi}}
           securityContext:
             runAsNonRoot: true

@@ -55,6 +55,7 @@
   {{- end }}
   startupProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 60}
   readinessProbe: {httpGet: {path: /health/ready, port: 15901}, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 1}
+  livenessProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 10, timeoutSeconds: 3, failureThreshold: 6}
   resources: {{ .resources | default (dict "requests" (dict "cpu" "50m" "memory" "96Mi") "limits" (dict "memory" "192Mi")) | toJson }}
   securityContext:
     runAsNonRoot: true

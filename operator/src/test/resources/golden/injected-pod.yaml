@@ -38,6 +38,13 @@ spec:
     - name: "REDTIER_QUIET_TOKEN"
       value: "a-random-text-of-your-own"
     image: "docker.io/redtier/sidecar:1.2.0-SNAPSHOT"
+    livenessProbe:
+      failureThreshold: 6
+      httpGet:
+        path: "/health/live"
+        port: 15901
+      periodSeconds: 10
+      timeoutSeconds: 3
     name: "redtier"
     ports:
     - containerPort: 15080

@@ -54,6 +54,13 @@ spec:
             value: "Bearer a-random-text-of-your-own"
           path: "/health/quiet?longest=0s&exit=true"
           port: 15901
+    livenessProbe:
+      failureThreshold: 6
+      httpGet:
+        path: "/health/live"
+        port: 15901
+      periodSeconds: 10
+      timeoutSeconds: 3
     name: "redtier"
     ports:
     - containerPort: 15901

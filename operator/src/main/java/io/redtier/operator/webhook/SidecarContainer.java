@@ -65,6 +65,7 @@ final class SidecarContainer {
                 .addToPorts(PodParts.port(METRICS, MANAGEMENT))
                 .withStartupProbe(probe("/health/live", 1, 60))
                 .withReadinessProbe(probe("/health/ready", 5, 1))
+                .withLivenessProbe(probe("/health/live", 10, 6))
                 .editResources()
                 .addToLimits(cpuLimit(redirection.container(), settings))
                 .endResources()
