@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.client.HandleFactory;
 import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.declared.DeclaredPolicies;
@@ -165,6 +166,12 @@ public final class Redtier implements AutoCloseable {
     @ApiStatus.Internal
     public TracedHandles traced() {
         return traced;
+    }
+
+    /** Returns the memory budget of the near caches. Not for applications. */
+    @ApiStatus.Internal
+    public NearCacheBudget nearCacheBudget() {
+        return handles.nearCacheBudget();
     }
 
     /**

@@ -7,6 +7,7 @@ import io.redtier.sidecar.api.ApiVerticle;
 import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.delivery.Deliveries;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -22,10 +23,16 @@ final class LocalApi implements Management.Work {
     private final ApiVerticle server;
 
     /** Starts to listen, and to deliver jobs. */
-    LocalApi(Vertx vertx, Redtier redtier, SidecarConfig sidecar, ApiLimits limits, MeterRegistry meters) {
+    LocalApi(
+            Vertx vertx,
+            Redtier redtier,
+            SidecarConfig sidecar,
+            ApiLimits limits,
+            MemoryBudget memory,
+            MeterRegistry meters) {
         this.config = sidecar.api();
-        this.deliveries = new Deliveries(vertx, redtier, sidecar.appHost(), config);
-        this.server = new ApiVerticle(config, redtier, deliveries, limits, meters);
+        this.deliveries = new Deliveries(vertx, redtier, sidecar.appHost(), config, memory);
+        this.server = new ApiVerticle(config, redtier, deliveries, limits, memory, meters);
         EventLoops.await(vertx.deployVerticle(server));
         deliveries.start();
         LOG.info(

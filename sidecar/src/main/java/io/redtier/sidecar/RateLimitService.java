@@ -12,6 +12,7 @@ import io.redtier.sidecar.check.CheckBudget;
 import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.check.Probes;
 import io.redtier.sidecar.config.ServiceConfig;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.proxy.LoadShedding;
@@ -36,7 +37,7 @@ public final class RateLimitService implements AutoCloseable {
     private final LoadLimits limits;
     private final TraceExport traces;
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final InFlightRequests inFlight = new InFlightRequests(meters);
+    private final InFlightRequests inFlight = new InFlightRequests(meters, MemoryBudget.unlimited());
     private final CallStatistics statistics = new CallStatistics(meters);
     private final long startNanos = System.nanoTime();
     private final Redtier redtier;
@@ -79,6 +80,8 @@ public final class RateLimitService implements AutoCloseable {
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
         LoadShedding shedding = new LoadShedding(
                 limits,
+                // The CheckBudget bounds the checks. A 503 would let requests pass a gateway that fails open.
+                MemoryBudget.unlimited(),
                 inFlight::count,
                 meters,
                 "the rate limit service sheds load because it reached its limit of {} {}; increase spec.gateway.replicas");

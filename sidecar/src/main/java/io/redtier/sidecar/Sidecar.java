@@ -12,6 +12,7 @@ import io.redtier.sidecar.cache.CacheRules;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsMemory;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.proxy.ConnectionReuse;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
@@ -40,12 +41,13 @@ public final class Sidecar implements AutoCloseable {
     /** What bodies may take of the heap: one of as many parts. */
     private static final int BODIES_SHARE = 4;
 
-    /** All near caches together get a quarter of the heap. */
+    /** All near caches together get at most a quarter of the heap. */
     private static final int NEAR_CACHES_SHARE = 4;
 
     private final SidecarConfig config;
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final InFlightRequests inFlightRequests = new InFlightRequests(meters);
+    private final InFlightRequests inFlightRequests;
+    private final MemoryBudget memory;
     private final CorsMemory corsMemory = new CorsMemory();
     private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
     private final ConnectionReuse connectionReuse = new ConnectionReuse();
@@ -76,7 +78,11 @@ public final class Sidecar implements AutoCloseable {
     Sidecar(SidecarConfig config, Redtier.Builder policies, LoadLimits limits, TraceExport traces) {
         this.traces = traces;
         this.config = config;
-        this.shedding = new LoadShedding(limits, inFlightRequests::count, meters);
+        this.memory = new MemoryBudget(limits.bytes());
+        meters.gauge("redtier.sidecar.memory.reserved.bytes", memory, MemoryBudget::used);
+        meters.gauge("redtier.sidecar.memory.cached.bytes", memory, MemoryBudget::cached);
+        this.inFlightRequests = new InFlightRequests(meters, memory);
+        this.shedding = new LoadShedding(limits, memory, inFlightRequests::count, meters);
         CacheRules cacheRules = new CacheRules();
         this.redtier = policies.meterRegistry(meters)
                 // In JSON the bodies of responses would take a third more, and longer to read.
@@ -90,8 +96,11 @@ public final class Sidecar implements AutoCloseable {
                 .tracer(config.api() == null ? Tracing.NONE : traces.forLibrary())
                 .build();
         cacheRules.connect(redtier);
+        memory.shareWith(redtier.nearCacheBudget());
         this.caching = new ResponseCache(
-                cacheRules, new BodyMemoryBudget(Runtime.getRuntime().maxMemory() / BODIES_SHARE));
+                cacheRules,
+                new BodyMemoryBudget(
+                        Runtime.getRuntime().maxMemory() / BODIES_SHARE, memory, shedding::recordStalledClient));
         this.vertx = EventLoops.start();
     }
 
@@ -102,7 +111,7 @@ public final class Sidecar implements AutoCloseable {
 
     /** Listens with the given number of event loops, which take turns accepting connections. */
     void start(int eventLoops) {
-        start(eventLoops, ApiLimits.DEFAULT);
+        start(eventLoops, ApiLimits.of(Runtime.getRuntime().maxMemory()));
     }
 
     void start(int eventLoops, ApiLimits apiLimits) {
@@ -111,7 +120,7 @@ public final class Sidecar implements AutoCloseable {
         }
         IgnoredManifests.watch(vertx, System.getenv());
         if (config.api() != null) {
-            localApi = new LocalApi(vertx, redtier, config, apiLimits, meters);
+            localApi = new LocalApi(vertx, redtier, config, apiLimits, memory, meters);
         }
         if (config.hasProxy()) {
             startProxy(eventLoops);
@@ -158,6 +167,10 @@ public final class Sidecar implements AutoCloseable {
     /** Where clients connect. */
     public int port() {
         return proxyVerticles.get(0).port();
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     LocalApi localApi() {

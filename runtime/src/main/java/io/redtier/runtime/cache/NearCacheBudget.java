@@ -4,16 +4,28 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** Bounds the memory of all near caches of a process together. The largest near cache gives way first. Thread-safe. */
 public final class NearCacheBudget {
     private final Set<NearCache<?>> members = ConcurrentHashMap.newKeySet();
     private final AtomicLong used = new AtomicLong();
     private volatile long limit = Long.MAX_VALUE;
+    private volatile LongSupplier room = () -> Long.MAX_VALUE;
 
     /** Sets the budget. Only values that are {@link io.redtier.runtime.Sized} count with their size. */
     public void limitTo(long bytes) {
         limit = bytes;
+    }
+
+    /** Also bounds the near caches by what other work leaves. Call {@link #enforce} when that shrinks. */
+    public void yieldTo(LongSupplier freeBytes) {
+        room = freeBytes;
+    }
+
+    /** Returns the size of all near caches. */
+    public long bytes() {
+        return used.get();
     }
 
     void join(NearCache<?> near) {
@@ -31,9 +43,9 @@ public final class NearCacheBudget {
     }
 
     /** Evicts values until the rest fits. */
-    void enforce() {
+    public void enforce() {
         boolean evicted = true;
-        while (evicted && used.get() > limit) {
+        while (evicted && used.get() > Math.max(0, Math.min(limit, room.getAsLong()))) {
             evicted = members.stream()
                     .max(Comparator.comparingLong(NearCache::bytes))
                     .map(NearCache::evictColdest)

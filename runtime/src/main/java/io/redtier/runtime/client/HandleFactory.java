@@ -19,6 +19,7 @@ import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheWorkers;
 import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.cache.NearHits;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
@@ -133,6 +134,10 @@ public final class HandleFactory implements AutoCloseable {
 
     public void limitNearCaches(long bytes) {
         cacheWorkers.nearCacheBudget().limitTo(bytes);
+    }
+
+    public NearCacheBudget nearCacheBudget() {
+        return cacheWorkers.nearCacheBudget();
     }
 
     public WorkerRegistry workers() {

@@ -27,4 +27,18 @@ public record ApiLimits(
     /** For the image's heap of 64 MiB. */
     public static final ApiLimits DEFAULT =
             new ApiLimits(2500, 1000, 1500, 2000, 16, 64, 4 << 20, Duration.ofSeconds(10));
+
+    /** Returns the limits for a heap. The counts grow with the heap, and the largest value stays the same. */
+    public static ApiLimits of(long heap) {
+        double scale = Math.max(1, Math.min(1000, heap / (double) (64 << 20)));
+        return new ApiLimits(
+                (int) (scale * DEFAULT.connections),
+                (int) (scale * DEFAULT.locks),
+                (int) (scale * DEFAULT.misses),
+                (int) (scale * DEFAULT.leases),
+                (int) (scale * DEFAULT.streams),
+                (int) (scale * DEFAULT.uploads),
+                DEFAULT.bodyBytes,
+                DEFAULT.transfer);
+    }
 }

@@ -9,6 +9,8 @@ import io.netty.util.AttributeKey;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.delivery.Deliveries;
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpConnection;
@@ -36,6 +38,8 @@ public final class ApiVerticle extends AbstractVerticle {
     private static final int SURPLUS_CONNECTIONS = 100;
     /** Bounds what is read from a connection whose body has to wait. */
     private static final int RECEIVE_BUFFER = 64 << 10;
+    /** A connection with a call in progress. */
+    private static final int CONNECTION_BYTES = 8 << 10;
 
     private static final AttributeKey<Boolean> SURPLUS = AttributeKey.valueOf("redtier-api-surplus");
 
@@ -43,6 +47,7 @@ public final class ApiVerticle extends AbstractVerticle {
     private final Redtier redtier;
     private final Deliveries deliveries;
     private final ApiLimits limits;
+    private final MemoryBudget memory;
     private final Counter shed;
     private final Capacity calls;
     private final Capacity streams;
@@ -51,13 +56,20 @@ public final class ApiVerticle extends AbstractVerticle {
     private HttpServer server;
     private volatile LockLeases lockLeases;
     private int connections;
+    private int surplus;
 
     public ApiVerticle(
-            ApiConfig config, Redtier redtier, Deliveries deliveries, ApiLimits limits, MeterRegistry meters) {
+            ApiConfig config,
+            Redtier redtier,
+            Deliveries deliveries,
+            ApiLimits limits,
+            MemoryBudget memory,
+            MeterRegistry meters) {
         this.config = config;
         this.redtier = redtier;
         this.deliveries = deliveries;
         this.limits = limits;
+        this.memory = memory;
         this.shed = meters.counter("redtier.sidecar.shed", "limit", "api");
         this.calls = new Capacity(limits.connections(), "connections", shed);
         this.streams = new Capacity(limits.streams(), "event streams", shed);
@@ -84,8 +96,8 @@ public final class ApiVerticle extends AbstractVerticle {
     private void addRoutes() {
         Handles handles = new Handles(redtier);
         Leases leases = new Leases(vertx, limits.leases());
-        RequestBodies bodies = new RequestBodies(limits, shed);
-        ByteBudget responses = new ByteBudget(limits.bodyBytes());
+        RequestBodies bodies = new RequestBodies(limits, memory, shed);
+        ByteBudget responses = new ByteBudget(limits.bodyBytes(), memory);
         routes.addAll(new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed).routes());
         routes.addAll(new CacheWrites(handles, leases, bodies).routes());
         Capacity locks = new Capacity(limits.locks(), "locks that are held or awaited", shed);
@@ -99,15 +111,22 @@ public final class ApiVerticle extends AbstractVerticle {
 
     private void accept(HttpConnection connection) {
         Channel channel = ((ConnectionBase) connection).channel();
-        connections++;
-        channel.closeFuture().addListener(closed -> connections--);
+
         // Callers reset connections to release locks.
         connection.exceptionHandler(reset -> {});
-        if (connections > limits.connections() + SURPLUS_CONNECTIONS) {
+        if (connections < limits.connections() && memory.tryReserve(CONNECTION_BYTES, Priority.ACCEPTED)) {
+            connections++;
+            channel.closeFuture().addListener(closed -> {
+                connections--;
+                memory.release(CONNECTION_BYTES);
+            });
+        } else if (surplus < SURPLUS_CONNECTIONS) {
+            surplus++;
+            channel.closeFuture().addListener(closed -> surplus--);
+            channel.attr(SURPLUS).set(true);
+        } else {
             shed.increment();
             connection.close();
-        } else if (connections > limits.connections()) {
-            channel.attr(SURPLUS).set(true);
         }
     }
 
@@ -121,7 +140,7 @@ public final class ApiVerticle extends AbstractVerticle {
         call.guarded(() -> {
             if (call.channel().hasAttr(SURPLUS)) {
                 closeAfter(call);
-                throw calls.exceeded();
+                throw connections < limits.connections() ? noMemory() : calls.exceeded();
             }
             CallerCheck.check(request.uri(), request.headers(), port(), config.token());
             calls.takeFor(call);
@@ -129,6 +148,12 @@ public final class ApiVerticle extends AbstractVerticle {
             route.checkParameters(call.target());
             route.handler().accept(call);
         });
+    }
+
+    private ApiException noMemory() {
+        shed.increment();
+        return ApiException.overloaded(
+                "the local API had no room for this connection; try again, or raise the sidecar's memory limit");
     }
 
     private Route route(Call call) {

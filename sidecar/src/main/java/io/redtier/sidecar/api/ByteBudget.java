@@ -1,5 +1,7 @@
 package io.redtier.sidecar.api;
 
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -7,12 +9,17 @@ import java.util.Deque;
 
 /** Lets calls use a fixed amount of memory, in order of arrival. For one event loop. */
 final class ByteBudget {
+    /** A body is in memory both as received and as sent. */
+    private static final long COPIES = 2;
+
+    private final MemoryBudget memory;
     private final int total;
     private final Deque<Reservation> waiting = new ArrayDeque<>();
     private int free;
     private boolean granting;
 
-    ByteBudget(int total) {
+    ByteBudget(int total, MemoryBudget memory) {
+        this.memory = memory;
         this.total = total;
         this.free = total;
     }
@@ -30,10 +37,10 @@ final class ByteBudget {
         /** Enlarges a granted reservation; false if that would have to wait. */
         boolean tryGrowTo(int needed) {
             int more = Math.max(0, needed - bytes);
-            if (more > free) {
+            if (!tryTake(more, bytes)) {
                 return false;
             }
-            free -= more;
+
             bytes += more;
             return true;
         }
@@ -43,6 +50,7 @@ final class ByteBudget {
             if (held) {
                 held = false;
                 free += bytes;
+                memory.release(COPIES * bytes);
             } else {
                 waiting.remove(this);
             }
@@ -60,6 +68,17 @@ final class ByteBudget {
         return reservation;
     }
 
+    /** One call at a time proceeds even if the shared budget is full, so that a waiting call is always woken. */
+    private boolean tryTake(int bytes, int ownBytes) {
+        boolean alone = free + ownBytes == total;
+        if (bytes > free || (!alone && COPIES * bytes > Math.max(0, memory.free(Priority.ACCEPTED)))) {
+            return false;
+        }
+        memory.reserve(COPIES * bytes);
+        free -= bytes;
+        return true;
+    }
+
     /** A call may finish as soon as it is granted memory, so this loop must not recurse. */
     private void grant() {
         if (granting) {
@@ -67,9 +86,9 @@ final class ByteBudget {
         }
         granting = true;
         try {
-            while (!waiting.isEmpty() && waiting.peek().bytes <= free) {
+            while (!waiting.isEmpty() && tryTake(waiting.peek().bytes, 0)) {
                 Reservation next = waiting.remove();
-                free -= next.bytes;
+
                 next.held = true;
                 next.granted.complete();
             }

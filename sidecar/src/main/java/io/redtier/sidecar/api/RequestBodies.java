@@ -3,6 +3,7 @@ package io.redtier.sidecar.api;
 import io.micrometer.core.instrument.Counter;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.document.Durations;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -20,9 +21,9 @@ final class RequestBodies {
     private final ByteBudget budget;
     private final Capacity waiting;
 
-    RequestBodies(ApiLimits limits, Counter shed) {
+    RequestBodies(ApiLimits limits, MemoryBudget memory, Counter shed) {
         this.limits = limits;
-        this.budget = new ByteBudget(limits.bodyBytes());
+        this.budget = new ByteBudget(limits.bodyBytes(), memory);
         this.waiting = new Capacity(limits.uploads(), "request bodies that wait for memory", shed);
     }
 

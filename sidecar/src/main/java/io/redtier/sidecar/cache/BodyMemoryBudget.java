@@ -1,5 +1,7 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -17,15 +19,30 @@ public final class BodyMemoryBudget {
     }
 
     private final AtomicLong available;
+    private final long total;
+    private final MemoryBudget memory;
+    private final Runnable onStalled;
 
     /** @param bytes in all */
     public BodyMemoryBudget(long bytes) {
+        this(bytes, MemoryBudget.unlimited(), () -> {});
+    }
+
+    /**
+     * Creates a share of the sidecar's budget.
+     *
+     * @param onStalled runs for each response that is aborted because its client does not read it
+     */
+    public BodyMemoryBudget(long bytes, MemoryBudget memory, Runnable onStalled) {
+        this.total = bytes;
+        this.memory = memory;
+        this.onStalled = onStalled;
         this.available = new AtomicLong(bytes);
     }
 
     /** Whether there was room; to be released then. */
     public boolean tryReserve(long bytes) {
-        if (available.addAndGet(-bytes) >= 0) {
+        if (available.addAndGet(-bytes) >= 0 && memory.tryReserve(bytes, Priority.ACCEPTED)) {
             return true;
         }
         available.addAndGet(bytes);
@@ -34,10 +51,21 @@ public final class BodyMemoryBudget {
 
     /** Reserves even without room: for a body that is in memory already. */
     void reserve(long bytes) {
+        memory.reserve(bytes);
         available.addAndGet(-bytes);
     }
 
+    /** Returns whether stalled clients have to give up their bodies. */
+    boolean isScarce() {
+        return available.get() < total / 2 || memory.free(Priority.BACKLOG) < 0;
+    }
+
+    void recordStalledClient() {
+        onStalled.run();
+    }
+
     public void release(long bytes) {
+        memory.release(bytes);
         available.addAndGet(bytes);
     }
 }

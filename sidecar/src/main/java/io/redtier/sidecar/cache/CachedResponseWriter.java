@@ -59,7 +59,11 @@ final class CachedResponseWriter {
             Buffer body = Buffer.buffer(Unpooled.wrappedBuffer(stored.body()));
             sent = response.end(body);
         }
-        return sent.onComplete(end -> bodyMemoryBudget.release(stored.body().length));
+        int length = stored.body().length;
+        if (length >= UnreadBody.MIN_BYTES && !sent.isComplete()) {
+            UnreadBody.watch(request, sent, bodyMemoryBudget);
+        }
+        return sent.onComplete(end -> bodyMemoryBudget.release(length));
     }
 
     private static boolean isOfContent(String header) {

@@ -4,6 +4,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.queue.JobMemory;
 import io.redtier.runtime.thread.DaemonThreads;
 import io.redtier.sidecar.config.ApiConfig;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,12 +23,12 @@ public final class Deliveries {
     private final Map<String, QueueWorker> workers = new HashMap<>();
 
     /** @param appHost the address on which the app listens */
-    public Deliveries(Vertx vertx, Redtier redtier, String appHost, ApiConfig config) {
+    public Deliveries(Vertx vertx, Redtier redtier, String appHost, ApiConfig config, MemoryBudget memory) {
         AppEndpoint endpoint = new AppEndpoint(
                 new AppClient(vertx, appHost, config),
                 app,
                 new DeliveryTimeouts(System::nanoTime),
-                new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE),
+                new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory)),
                 redtier.traced().tracing(),
                 Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
         config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, endpoint)));

@@ -280,6 +280,7 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
                 close(response);
             }
             awaitsResponse = false;
+            user = sendsRequest ? user : null;
             headBytes = 0;
             response = null;
             onInterim = null;

@@ -1,10 +1,11 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -64,7 +65,7 @@ final class IdleConnections {
                 .requestHandler(request -> {
                     Client client = clients.get(request.connection());
                     if (client != null) {
-                        client.last = request;
+                        client.last = request.version() == HttpVersion.HTTP_2 ? null : request;
                         client.waitsSince = 0;
                     }
                     next.handle(request);
@@ -92,9 +93,9 @@ final class IdleConnections {
         late.forEach(HttpConnection::close);
     }
 
-    private final class Client extends ChannelInboundHandlerAdapter {
+    private final class Client extends ChannelDuplexHandler {
         private final Channel channel;
-        /** The request that is being served, or null; of HTTP/2 any. */
+        /** The request that is being served, or null. Always null for HTTP/2. */
         private HttpServerRequest last;
         /** Since when it has been seen waiting for a request; 0: it has not. */
         private long waitsSince;
@@ -126,6 +127,20 @@ final class IdleConnections {
                 newestHeaders = request.headers();
             }
             context.fireChannelRead(message);
+            forgetIfFinished();
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            forgetIfFinished();
+            ChannelFuture unused = context.write(message, promise);
+        }
+
+        private void forgetIfFinished() {
+            if (last != null && isFinished()) {
+                last = null;
+                newestHeaders = null;
+            }
         }
 
         /**
@@ -176,7 +191,7 @@ final class IdleConnections {
                 readSince = now;
             }
             return last != null
-                    && last.version() != HttpVersion.HTTP_2
+
                     // An answer that has begun may be one half of a talk.
                     && (!last.response().headWritten() || last.response().ended())
                     && now - readSince > unfinished.toNanos();
@@ -187,9 +202,10 @@ final class IdleConnections {
             if (http2 != null) {
                 return http2.connection().numActiveStreams() == 0;
             }
-            if (last == null) {
-                return true;
-            }
+            return last == null || isFinished();
+        }
+
+        private boolean isFinished() {
             HttpServerResponse response = last.response();
             return whole && response.ended() && response.getStatusCode() != SWITCHING_PROTOCOLS;
         }

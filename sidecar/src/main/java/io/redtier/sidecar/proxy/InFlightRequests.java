@@ -3,6 +3,7 @@ package io.redtier.sidecar.proxy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.ResponseListener;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
@@ -13,8 +14,10 @@ import io.vertx.core.http.impl.HttpUtils;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Counts in-flight requests, WebSockets apart, so that shutdown can wait for them. Thread-safe. */
 public final class InFlightRequests {
@@ -23,13 +26,30 @@ public final class InFlightRequests {
 
     private static final Duration STEP = Duration.ofMillis(50);
 
+    /** A forwarded request and its connection to the app, without its headers. */
+    private static final int REQUEST_BYTES = 9 << 10;
+    /** The objects that hold a header and its copies. */
+    private static final int HEADER_BYTES = 160;
+
+    private final MemoryBudget memory;
+
     private final ConnectionDraining connectionDraining = new ConnectionDraining();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger withoutClient = new AtomicInteger();
     private volatile long lastNanos = System.nanoTime();
 
-    public InFlightRequests(MeterRegistry meters) {
+    public InFlightRequests(MeterRegistry meters, MemoryBudget memory) {
+        this.memory = memory;
         meters.gauge("redtier.sidecar.open.requests", inFlight);
+    }
+
+    /** Returns the memory that a request in flight needs. */
+    static long bytesOf(String uri, Iterable<Map.Entry<String, String>> headers) {
+        long bytes = REQUEST_BYTES + 3L * uri.length();
+        for (Map.Entry<String, String> header : headers) {
+            bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+        }
+        return bytes;
     }
 
     /** Returns the number of requests in flight. */
@@ -52,12 +72,17 @@ public final class InFlightRequests {
                 return;
             }
             inFlight.incrementAndGet();
-            AtomicBoolean over = new AtomicBoolean();
+            long bytes = bytesOf(Objects.requireNonNullElse(request.uri(), ""), request.headers());
+            memory.reserve(bytes);
+            // The connection keeps this handler, which must not keep the finished request.
+            AtomicReference<HttpServerRequest> open = new AtomicReference<>(request);
             Handler<Void> done = nothing -> {
-                if (over.compareAndSet(false, true)) {
+                HttpServerRequest finished = open.getAndSet(null);
+                if (finished != null) {
+                    memory.release(bytes);
                     lastNanos = System.nanoTime();
                     inFlight.decrementAndGet();
-                    listener.ended(request);
+                    listener.ended(finished);
                 }
             };
             request.response().endHandler(done);

@@ -6,6 +6,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
@@ -32,49 +34,78 @@ public final class LoadShedding {
     private final Counter shedRequests;
     private final StalledConnections stalled;
     private final Counter shedUploads;
-    private final LargeHeadBudget largeHeads =
-            new LargeHeadBudget(Runtime.getRuntime().maxMemory());
+    private final LargeHeadBudget largeHeads;
+    private final MemoryBudget memory;
+    private final Counter shedStalled;
     private final AtomicInteger uploads = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_INTERVAL);
 
     /** @param requests returns the number of requests in flight */
-    public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters) {
+    public LoadShedding(LoadLimits limits, MemoryBudget memory, IntSupplier requests, MeterRegistry meters) {
         this(
                 limits,
+                memory,
                 requests,
                 meters,
-                "the sidecar sheds load because it reached its limit of {} {}; add replicas of the app");
+                "the sidecar sheds load because it reached its memory budget or its limit of {} {};"
+                        + " raise its memory limit, or add replicas of the app");
     }
 
     /** @param warning the log message, with placeholders for the limit and for what it limits */
-    public LoadShedding(LoadLimits limits, IntSupplier requests, MeterRegistry meters, String warning) {
+    public LoadShedding(
+            LoadLimits limits, MemoryBudget memory, IntSupplier requests, MeterRegistry meters, String warning) {
         this.warning = warning;
         this.limits = limits;
+        this.memory = memory;
+        this.largeHeads = new LargeHeadBudget(Runtime.getRuntime().maxMemory(), memory);
         this.requests = requests;
         this.shedConnections = meters.counter(METRIC, "limit", "connections");
         this.shedRequests = meters.counter(METRIC, "limit", "requests");
-        Counter shedStalled = meters.counter(METRIC, "limit", "stalled");
+        this.shedStalled = meters.counter(METRIC, "limit", "stalled");
         this.shedUploads = meters.counter(METRIC, "limit", "uploads");
-        this.stalled = new StalledConnections(
-                limits.stalled(),
-                () -> record(shedStalled, limits.stalled(), "connections that do not read their data"));
+        this.stalled = new StalledConnections(limits.stalled(), memory, this::recordStalledClient);
+    }
+
+    /** Counts and logs a connection or response that was aborted because its peer does not read. */
+    public void recordStalledClient() {
+        record(shedStalled, limits.stalled(), "connections that do not read their data");
+    }
+
+    private void recordShedConnection() {
+        record(shedConnections, limits.connections(), "client connections");
+    }
+
+    /** Counts a new client connection until it closes; false if there is no room for it. */
+    boolean tryOpen(Channel channel) {
+        if (connections.incrementAndGet() > limits.connections()
+                || !memory.tryReserve(ConnectionMemory.BYTES, Priority.CONNECTION)) {
+            connections.decrementAndGet();
+            recordShedConnection();
+            return false;
+        }
+        ConnectionMemory reserved = new ConnectionMemory(memory, this::recordShedConnection);
+        channel.pipeline().addFirst(reserved);
+        channel.closeFuture().addListener(closed -> {
+            connections.decrementAndGet();
+            reserved.closed();
+        });
+        return true;
     }
 
     /** Counts a new client connection, and closes it if there are too many. */
     public void accept(HttpConnection connection) {
         Channel channel = ((ConnectionBase) connection).channel();
-        int open = connections.incrementAndGet();
-        channel.closeFuture().addListener(closed -> connections.decrementAndGet());
-        if (open > limits.connections()) {
-            record(shedConnections, limits.connections(), "client connections");
+        if (channel.pipeline().get(ConnectionMemory.class) == null && !tryOpen(channel)) {
             connection.close();
         } else {
+            channel.pipeline().get(ConnectionMemory.class).established(channel.pipeline());
             watchBuffer(connection);
             channel.pipeline()
                     .addFirst(new UploadGate(
                             uploads,
                             limits.uploads(),
+                            memory,
                             () -> record(shedUploads, limits.uploads(), "uploads that wait for the app")));
         }
     }
@@ -87,7 +118,7 @@ public final class LoadShedding {
     /** Does the same, and tells {@code onShed} about each request that gets a 503. */
     Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next, Handler<HttpServerRequest> onShed) {
         return request -> {
-            if (requests.getAsInt() < limits.requests()) {
+            if (requests.getAsInt() < limits.requests() && memory.free(Priority.REQUEST) > 0) {
                 next.handle(request);
                 return;
             }

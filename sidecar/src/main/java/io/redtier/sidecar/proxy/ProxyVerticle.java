@@ -104,7 +104,10 @@ public final class ProxyVerticle extends AbstractVerticle {
                                         spans.ending(admitted)),
                                 refunds::rejected))
                 .listen(config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
-                .<Void>mapEmpty()
+                .<Void>map(listening -> {
+                    AcceptedConnections.filter(listening, shedding::tryOpen);
+                    return null;
+                })
                 .onComplete(started);
     }
 

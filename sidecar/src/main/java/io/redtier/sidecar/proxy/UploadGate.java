@@ -5,6 +5,8 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -16,6 +18,12 @@ final class UploadGate extends ChannelDuplexHandler {
     /** Small enough for every request in flight to hold this much. */
     private static final int LARGE = 8 * 1024;
 
+    /** The queue of a request body. Its stalled connection to the app counts separately. */
+    private static final int BYTES = 192 << 10;
+    /** This many uploads may wait while other work fills the budget. */
+    private static final int ALWAYS_ALLOWED = 4;
+
+    private final MemoryBudget memory;
     private final AtomicInteger waiting;
     private final int limit;
     private final Runnable onShed;
@@ -23,7 +31,8 @@ final class UploadGate extends ChannelDuplexHandler {
     private long bytesInThisRead;
 
     /** @param waiting the number of waiting uploads, shared by all connections */
-    UploadGate(AtomicInteger waiting, int limit, Runnable onShed) {
+    UploadGate(AtomicInteger waiting, int limit, MemoryBudget memory, Runnable onShed) {
+        this.memory = memory;
         this.waiting = waiting;
         this.limit = limit;
         this.onShed = onShed;
@@ -74,12 +83,18 @@ final class UploadGate extends ChannelDuplexHandler {
 
     /** WebSockets and HTTP/2 connections have no request decoder, and are never closed here. */
     private boolean exceedsLimit(ChannelHandlerContext context) {
-        return !counted && waiting.get() >= limit && context.pipeline().get(HttpRequestDecoder.class) != null;
+        return !counted && isFull() && context.pipeline().get(HttpRequestDecoder.class) != null;
+    }
+
+    private boolean isFull() {
+        int uploads = waiting.get();
+        return uploads >= limit || (uploads >= ALWAYS_ALLOWED && memory.free(Priority.BACKLOG) < BYTES);
     }
 
     private void count(boolean waits) {
         if (waits != counted) {
             counted = waits;
+            memory.reserve(waits ? BYTES : -BYTES);
             waiting.addAndGet(waits ? 1 : -1);
         }
     }

@@ -3,6 +3,7 @@ package io.redtier.sidecar.proxy;
 import io.redtier.httprules.request.Requests;
 import io.redtier.sidecar.http.AppAddress;
 import io.redtier.sidecar.http.Forwarding;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -10,6 +11,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.impl.ConnectionBase;
 
 /**
  * Proxies WebSockets between clients and the app. What the app sends comes at the pace of its client; the proxy's own
@@ -70,11 +72,40 @@ final class WebSockets {
         clientRequest
                 .toNetSocket()
                 .onSuccess(here -> {
-                    // Vert.x does not tell when the app is the slow one.
-                    here.pipeTo(there);
-                    there.pipeTo(here);
+                    relay(here, (ConnectionBase) here, there);
+                    relay(there, (ConnectionBase) answer.request().connection(), here);
+                    forgetHandshake(clientRequest, answer);
                 })
                 .onFailure(gone -> there.close());
+    }
+
+    /** Stops reading as soon as the receiver is slow. A pipe would first queue up to 1 MiB. */
+    private static void relay(NetSocket from, ConnectionBase source, NetSocket to) {
+
+        to.drainHandler(drained -> source.doResume());
+        from.handler(bytes -> {
+            // A receiver that has closed never drains.
+            Future<Void> written = to.write(bytes).onFailure(closed -> source.close());
+            if (!written.isComplete() && to.writeQueueFull()) {
+                source.doPause();
+            }
+        });
+        from.endHandler(end -> to.end()).exceptionHandler(failure -> to.end()).resume();
+    }
+
+    /** Vert.x keeps the objects of the handshake for as long as the WebSocket is open. */
+    private static void forgetHandshake(HttpServerRequest clientRequest, HttpClientResponse answer) {
+        clientRequest.headers().clear();
+        // Vert.x still needs this header to switch the protocol.
+        answer.request().headers().clear().set(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE);
+        answer.headers().clear();
+        ConnectionMemory memory = ((ConnectionBase) clientRequest.connection())
+                .channel()
+                .pipeline()
+                .get(ConnectionMemory.class);
+        if (memory != null) {
+            memory.upgraded();
+        }
     }
 
     private static void refuse(HttpServerRequest clientRequest, int status) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.sidecar.Origin;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -22,7 +23,7 @@ class LargeHeadGateIT {
 
     private static final int BUDGET = 2 * MAX_HEADER_BYTES;
 
-    private final LargeHeadBudget budget = new LargeHeadBudget(HEAP);
+    private final LargeHeadBudget budget = new LargeHeadBudget(HEAP, MemoryBudget.unlimited());
     private final List<String> results = new CopyOnWriteArrayList<>();
 
     @Test
