@@ -12,6 +12,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.sidecar.http.RequestBatcher;
+import io.redtier.sidecar.memory.KnownSizes;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpMethod;
@@ -40,9 +41,18 @@ final class CacheReads {
     private final ByteBudget budget;
     private final Capacity misses;
     private final RequestBatcher<Reading, Read<RawJson>> batcher;
+    private final RequestBatcher<SizedReading, Read<RawJson>> sizedBatcher;
+    private final KnownSizes sizes = new KnownSizes(LARGE);
+
+    /** A read that has reserved memory for the known size of its value. */
+    private record SizedReading(Reading reading, int limit, ByteBudget.Reservation memory) {}
 
     private record Reading(
             Call call, String key, CacheEntry policy, CacheSteps<RawJson> steps, boolean lease, boolean refresh) {
+
+        String sizeKey() {
+            return call.name() + '/' + key;
+        }
 
         /** Only a claim finds a change that waits to be written behind. */
         boolean claims() {
@@ -63,8 +73,12 @@ final class CacheReads {
         this.limits = limits;
         this.budget = budget;
         this.misses = new Capacity(limits.misses(), "cache reads that wait for a load", shed);
-        this.batcher = new RequestBatcher<>(vertx, workers, CacheReads::findAll, (reading, read) -> reading.call()
-                .guarded(() -> onRead(reading, read == null ? UNANSWERED : read)));
+        this.batcher =
+                new RequestBatcher<>(vertx, workers, batch -> findAll(batch, LARGE), (reading, read) -> reading.call()
+                        .guarded(() -> onRead(reading, read == null ? UNANSWERED : read)));
+        this.sizedBatcher = new RequestBatcher<>(vertx, workers, CacheReads::findSized, (sized, read) -> sized.reading()
+                .call()
+                .guarded(() -> onSizedRead(sized, read == null ? UNANSWERED : read)));
     }
 
     List<Route> routes() {
@@ -85,13 +99,43 @@ final class CacheReads {
         batcher.noteArrival();
         Found<RawJson> near = reading.steps().findNear(reading.key());
         if (near == null) {
-            batcher.send(reading);
+            fetch(reading);
         } else {
             onRead(reading, new Read<>(near, true));
         }
     }
 
-    private static List<Read<RawJson>> findAll(List<Reading> batch) {
+    private void fetch(Reading reading) {
+        int limit = sizes.readLimit(reading.sizeKey());
+        if (limit == 0) {
+            batcher.send(reading);
+            return;
+        }
+        ByteBudget.Reservation memory = budget.reserve(reading.call(), limit);
+        sizedBatcher.noteArrival();
+        reading.call().then(memory.granted(), granted -> sizedBatcher.send(new SizedReading(reading, limit, memory)));
+    }
+
+    private static List<Read<RawJson>> findSized(List<SizedReading> batch) {
+        return findAll(
+                batch.stream().map(SizedReading::reading).toList(),
+                batch.stream().mapToInt(SizedReading::limit).max().orElse(LARGE));
+    }
+
+    private void onSizedRead(SizedReading sized, Read<RawJson> read) {
+        Found<RawJson> found = read.found();
+        if (found != null
+                && found.value() != null
+                && sized.memory().tryGrowTo(found.value().bytes())) {
+            sized.reading().steps().used(found);
+            hit(sized.reading(), found, true);
+        } else {
+            sized.memory().release();
+            onRead(sized.reading(), read);
+        }
+    }
+
+    private static List<Read<RawJson>> findAll(List<Reading> batch, int limit) {
         Map<CacheSteps<RawJson>, List<Integer>> byCache = new HashMap<>();
         for (int i = 0; i < batch.size(); i++) {
             byCache.computeIfAbsent(batch.get(i).steps(), steps -> new ArrayList<>())
@@ -100,7 +144,7 @@ final class CacheReads {
         List<Read<RawJson>> reads = new ArrayList<>(Collections.nCopies(batch.size(), UNANSWERED));
         byCache.forEach((steps, indices) -> {
             List<Read<RawJson>> found =
-                    steps.findAll(indices.stream().map(i -> batch.get(i).key()).toList(), LARGE, false);
+                    steps.findAll(indices.stream().map(i -> batch.get(i).key()).toList(), limit, false);
             for (int i = 0; i < indices.size(); i++) {
                 reads.set(indices.get(i), found.get(i));
             }
@@ -205,6 +249,9 @@ final class CacheReads {
     /** @param reserved whether the call has memory for a large value */
     private void hit(Reading reading, Found<RawJson> found, boolean reserved) {
         Call call = reading.call();
+        if (reserved && found.value() != null) {
+            sizes.record(reading.sizeKey(), found.value().bytes());
+        }
         if (!reserved && found.value() != null && found.value().bytes() >= LARGE) {
             call.then(budget.reserve(call, found.value().bytes()).granted(), granted -> hit(reading, found, true));
         } else if (found.refreshDue() && reading.refresh()) {

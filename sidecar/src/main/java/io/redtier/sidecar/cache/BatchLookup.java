@@ -18,8 +18,8 @@ import java.util.function.Function;
  *
  * @param expected where the response to a request probably is
  */
-record BatchLookup(PathVersions pathVersions, Function<CacheRequest, CacheMatch> expected) {
-    /** Longer values are read one by one, so that a batch takes little memory. */
+record BatchLookup(PathVersions pathVersions, ReadLimits readLimits, Function<CacheRequest, CacheMatch> expected) {
+    /** Longer values are read one by one unless their size is known, so that a batch takes little memory. */
     static final int MAX_VALUE_BYTES = 32 * 1024;
 
     /** In the order of the requests; null for those that take more than this round trip. */
@@ -72,10 +72,16 @@ record BatchLookup(PathVersions pathVersions, Function<CacheRequest, CacheMatch>
                 unknown.stream().map(ResponseKeys::ofPathVersion).toList();
         // Replicas may not have heard of a change yet.
         boolean apart = cacheRule.policy().readFrom() != ReadFrom.Primary;
+        int limit = readLimits.reserve(keys);
         if (!apart) {
             keys.addAll(versionKeys);
         }
-        List<Read<ResponseCacheEntry>> reads = cacheRule.steps().findAll(keys, MAX_VALUE_BYTES, false);
+        List<Read<ResponseCacheEntry>> reads;
+        try {
+            reads = cacheRule.steps().findAll(keys, limit, false);
+        } finally {
+            readLimits.release(limit, candidates.size());
+        }
         List<Read<ResponseCacheEntry>> versionReads = apart && !versionKeys.isEmpty()
                 ? cacheRule.steps().findAll(versionKeys, MAX_VALUE_BYTES, true)
                 : reads.subList(candidates.size(), reads.size());

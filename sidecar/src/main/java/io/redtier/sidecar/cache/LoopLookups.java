@@ -4,6 +4,7 @@ import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ final class LoopLookups {
         private String pathVersion;
         private boolean awaitsVersion;
         private Read<ResponseCacheEntry> response;
+        private int readLimit;
         private boolean holding;
         private boolean ended;
 
@@ -85,14 +87,16 @@ final class LoopLookups {
         }
 
         private boolean startResponse() {
+            if (ended) {
+                return false;
+            }
             Found<ResponseCacheEntry> near = cacheRule.steps().findNear(candidate.key());
             if (near != null) {
                 response = new Read<>(near, true);
                 return true;
             }
-            return cacheRule
-                    .origin()
-                    .findOnLoop(redis, candidate.key(), BatchLookup.MAX_VALUE_BYTES, false, this::responseRead);
+            readLimit = responseStore.readLimits().reserve(List.of(candidate.key()));
+            return cacheRule.origin().findOnLoop(redis, candidate.key(), readLimit, false, this::responseRead);
         }
 
         private void remember(Found<ResponseCacheEntry> version) {
@@ -129,14 +133,19 @@ final class LoopLookups {
 
         private void finishIfComplete() {
             if (!ended && response != null && !awaitsVersion) {
-                ended = true;
+                end();
                 found.accept(BatchLookup.match(candidate, response, pathVersion));
             }
         }
 
+        private void end() {
+            ended = true;
+            responseStore.readLimits().release(readLimit, 1);
+        }
+
         private void decline() {
             if (!ended) {
-                ended = true;
+                end();
                 declined.run();
             }
         }

@@ -31,6 +31,7 @@ public final class ResponseStore {
     private final PathVersions pathVersions = new PathVersions(System::nanoTime);
     private final ResponseHistory history = new ResponseHistory();
     private final BodyMemoryBudget bodyMemoryBudget;
+    private final ReadLimits readLimits;
     /** {@code Vary} headers by URL: spares the round trip for the {@link VaryPointer}. */
     private final Cache<String, List<String>> varyByUrl = Caffeine.newBuilder()
             .maximumSize(MAX_REMEMBERED)
@@ -39,6 +40,7 @@ public final class ResponseStore {
 
     public ResponseStore(BodyMemoryBudget bodyMemoryBudget) {
         this.bodyMemoryBudget = bodyMemoryBudget;
+        this.readLimits = new ReadLimits(bodyMemoryBudget);
     }
 
     /**
@@ -113,6 +115,7 @@ public final class ResponseStore {
             if (found == null || !(found.value() instanceof CachedResponse response)) {
                 return new CacheMatch(key, vary, null, pathVersion, 0);
             }
+            readLimits.record(key, response);
             long reserved = response.body().length;
             // It is there already; the next one finds less room.
             bodyMemoryBudget.reserve(reserved);
@@ -153,7 +156,7 @@ public final class ResponseStore {
             return List.of();
         }
         try {
-            return new BatchLookup(pathVersions, this::expected).find(cacheRequests);
+            return new BatchLookup(pathVersions, readLimits, this::expected).find(cacheRequests);
         } catch (RuntimeException e) {
             LOG.debug("falling back to looking up responses individually", e);
             return Collections.nCopies(cacheRequests.size(), null);
@@ -176,6 +179,10 @@ public final class ResponseStore {
         return found != null && found.value() instanceof CachedResponse
                 ? new CacheMatch(expected.key(), expected.vary(), found, pathVersion, 0)
                 : null;
+    }
+
+    ReadLimits readLimits() {
+        return readLimits;
     }
 
     PathVersions pathVersions() {
@@ -268,6 +275,7 @@ public final class ResponseStore {
         CacheLease<ResponseCacheEntry> tagged =
                 tags.isEmpty() ? fillLease.lease() : fillLease.lease().tagged(tags);
         if (cacheMatch.vary().containsAll(response.vary())) {
+            readLimits.record(cacheMatch.key(), response);
             return tagged.store(response, storageTime);
         }
         List<String> vary = union(cacheMatch.vary(), response.vary());
