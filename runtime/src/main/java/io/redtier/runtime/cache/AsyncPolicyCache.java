@@ -9,12 +9,10 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
-import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -141,18 +139,19 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             if (snapshot == null) {
                 return CompletableFuture.completedFuture(false);
             }
+            CompletableFuture<Long> tagPosition = snapshot.tagging().latestPosition();
             CompletableFuture<Void> refresh = snapshot.refresh(operations, ReadFrom.Primary);
             // An invalidation must also wait for a put that is still waiting for the generation.
-            Runnable ended = snapshot.pending().puts().begin(Target.keys(List.of(key)));
+            Runnable ended = snapshot.pending().puts().begin(key);
             return refresh.exceptionally(unavailable -> null)
-                    .thenCompose(refreshed -> put(snapshot, key, value))
+                    .thenCompose(refreshed -> put(snapshot, key, value, tagPosition.join()))
                     .whenComplete((stored, failure) -> ended.run());
         });
     }
 
-    private CompletableFuture<Boolean> put(CacheSnapshot<T> snapshot, String key, T value) {
-        EncodedEntry<T> encoded =
-                EntryEncoder.encode(snapshot, key, value, snapshot.version(), meters.lastLoadMillis());
+    private CompletableFuture<Boolean> put(CacheSnapshot<T> snapshot, String key, T value, long tagPosition) {
+        CacheVersion version = new CacheVersion(snapshot.generations().current(), tagPosition);
+        EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
         Supplier<CompletableFuture<Object>> call = () -> encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())

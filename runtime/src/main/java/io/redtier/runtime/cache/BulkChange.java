@@ -4,9 +4,11 @@ import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Stores and invalidates many keys of one cache, in batches.
@@ -16,6 +18,18 @@ import java.util.Map;
 record BulkChange<T>(CacheSnapshot<T> snapshot) {
     /** Whether all were stored. */
     boolean putAll(Map<String, ? extends T> values) {
+        Map<String, Runnable> running = new HashMap<>();
+        try {
+            values.keySet()
+                    .forEach(key ->
+                            running.computeIfAbsent(key, snapshot.pending().puts()::begin));
+            return putAll(values, key -> running.getOrDefault(key, () -> {}).run());
+        } finally {
+            running.values().forEach(Runnable::run);
+        }
+    }
+
+    private boolean putAll(Map<String, ? extends T> values, Consumer<String> ended) {
         CacheVersion version = snapshot.latestVersion();
         // All first, so that nothing has happened if one cannot be written.
         Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
@@ -34,6 +48,7 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
         for (List<String> keys : BatchSizer.split(
                 toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
             done &= Change.of(snapshot, Change.Kind.PUT, keys).run(() -> store(keys, toStore));
+            keys.forEach(ended);
         }
         toStore.forEach((key, encoded) -> RecordedStores.written(snapshot, key, encoded));
         return done && unstorable.stream().allMatch(key -> values.get(key) == null);

@@ -124,10 +124,9 @@ record CacheSnapshot<T>(
 
     /** As {@link #version}, refreshed if it is too old and Redis is available. */
     CacheVersion latestVersion() {
-        CompletableFuture<Void> tags = tagging.refresh();
+        CompletableFuture<Long> tagPosition = tagging.latestPosition();
         generations.latest();
-        tags.exceptionally(unavailable -> null).join();
-        return version();
+        return new CacheVersion(generations.current(), tagPosition.join());
     }
 
     /** Refreshes what a read without a thread must know about invalidations. Fails if the tags cannot be checked. */

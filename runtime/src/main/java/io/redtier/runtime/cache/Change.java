@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One put or invalidation. It updates the near cache and the pending invalidations with the outcome of its call to Redis.
+ * The caller of a put registers it in {@link PendingSet#puts}.
  *
  * @param renewal null unless the target is a version
  */
@@ -54,19 +55,18 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
      */
     boolean run(Runnable call) {
         PendingSet.Attempt attempt = begin();
-        Runnable ended = register();
-        try {
-            return end(attempt, () -> {
-                await(ready(attempt));
-                boolean twice = deletesTwice();
+        return end(attempt, () -> {
+            if (kind == Kind.INVALIDATION) {
+                awaitEarlierPuts();
+            } else {
+                attempt.ready().join();
+            }
+            boolean twice = deletesTwice();
+            call.run();
+            if (twice) {
                 call.run();
-                if (twice) {
-                    call.run();
-                }
-            });
-        } finally {
-            ended.run();
-        }
+            }
+        });
     }
 
     /** As {@link #run}, but returns false with {@code onRedisFailure: Fail} too. */
@@ -82,29 +82,23 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     /** As {@link #run}, without blocking. */
     <R> CompletableFuture<Boolean> runAsync(Supplier<CompletableFuture<R>> call) {
         PendingSet.Attempt attempt = begin();
-        Runnable ended = register();
         // A copy, because a cancellation would otherwise skip the end.
         return ready(attempt)
                 .thenCompose(ready -> deletesTwice() ? call.get().thenCompose(first -> call.get()) : call.get())
                 .handle((reply, failure) -> end(attempt, () -> rethrow(failure)))
-                .whenComplete((done, failure) -> ended.run())
                 .copy();
     }
 
     /** An asynchronous put never ends if all callback threads wait here, or if the library is closed. */
-    private void await(CompletableFuture<Void> ready) {
-        if (kind != Kind.INVALIDATION || ready.isDone()) {
-            ready.join();
-        } else if (!ready.thenApply(ended -> true)
-                .completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS)
-                .join()) {
+    void awaitEarlierPuts() {
+        CompletableFuture<Void> ready = snapshot.pending().puts().ended(targets);
+        if (!ready.isDone()
+                && !ready.thenApply(ended -> true)
+                        .completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS)
+                        .join()) {
             throw new RedisUnavailableException(
                     snapshot.policy().cluster(), "timed out waiting for an earlier put", null);
         }
-    }
-
-    private Runnable register() {
-        return kind == Kind.INVALIDATION ? () -> {} : snapshot.pending().puts().begin(targets);
     }
 
     /** An invalidation waits for earlier puts, and a put waits for a repeated invalidation. */

@@ -177,9 +177,10 @@ public final class PolicyCache<T> implements Cache<T> {
     public boolean put(String key, T value) {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.current();
-        if (snapshot == null) {
-            return false;
-        }
+        return snapshot != null && snapshot.pending().puts().run(key, () -> store(snapshot, key, value));
+    }
+
+    private boolean store(CacheSnapshot<T> snapshot, String key, T value) {
         EncodedEntry<T> encoded =
                 EntryEncoder.encode(snapshot, key, value, snapshot.latestVersion(), meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);

@@ -17,13 +17,13 @@ import java.util.List;
 record StepWrite<T>(String key, T value, Duration kept) {
     /** Stores a value that was loaded under a version of the cache. */
     boolean put(CacheSnapshot<T> snapshot, CacheVersion version) {
-        return store(snapshot, version, Change.put(snapshot, key));
+        return snapshot.pending().puts().run(key, () -> store(snapshot, version, Change.put(snapshot, key)));
     }
 
     /** Stores a current value. A {@link VersionMarker} is an invalidation, and is renewed later if this call fails. */
     boolean put(CacheSnapshot<T> snapshot, SnapshotSource<T> later) {
         if (!(value instanceof VersionMarker<?> marker)) {
-            return put(snapshot, snapshot.latestVersion());
+            return snapshot.pending().puts().run(key, () -> put(snapshot, snapshot.latestVersion()));
         }
         Renewal renewal = new Renewal(marker, () -> renewalCall(later.current(), marker));
         Change change = new Change(snapshot, Change.Kind.INVALIDATION, List.of(new Target.Version(key)), renewal);
@@ -33,6 +33,10 @@ record StepWrite<T>(String key, T value, Duration kept) {
     /** See {@link PolicySteps#overwrite}. */
     static <T> boolean overwrite(CacheSnapshot<T> snapshot, String key, T value) {
         KeyLength.check("cache", snapshot.name(), key);
+        return snapshot.pending().puts().run(key, () -> storePatiently(snapshot, key, value));
+    }
+
+    private static <T> boolean storePatiently(CacheSnapshot<T> snapshot, String key, T value) {
         EncodedEntry<T> encoded = EntryEncoder.encode(
                 snapshot,
                 key,

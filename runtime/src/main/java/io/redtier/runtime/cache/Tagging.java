@@ -47,6 +47,11 @@ record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
         return log == null ? 0 : log.position();
     }
 
+    /** See {@link TagLog#latestPosition}. */
+    CompletableFuture<Long> latestPosition() {
+        return log == null ? CompletableFuture.completedFuture(0L) : log.latestPosition();
+    }
+
     /** Starts to refresh the log if it is too old, so that the caller can read a value in the same round trip. */
     CompletableFuture<Void> refresh() {
         return log == null ? DONE : log.refresh();

@@ -70,8 +70,14 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
 
     private boolean end(LoadBlock block, EncodedEntry<T> encoded) {
         try {
-            return Change.of(snapshot, Change.Kind.PUT_AFTER_WRITE, List.of(key))
-                    .tryRun(() -> block.end(encoded));
+            Change change = Change.of(snapshot, Change.Kind.PUT_AFTER_WRITE, List.of(key));
+            return change.tryRun(() -> {
+                try {
+                    change.awaitEarlierPuts();
+                } finally {
+                    block.end(encoded);
+                }
+            });
         } finally {
             RecordedStores.written(snapshot, key, encoded);
         }

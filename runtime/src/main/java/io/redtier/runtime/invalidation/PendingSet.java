@@ -185,7 +185,7 @@ public final class PendingSet {
                 Entry entry = entries.get(target);
                 if (entry == null
                         || covered.containsKey(target)
-                        || (role == Role.REPETITION && entry.runningPuts > 0)) {
+                        || (role == Role.REPETITION && (entry.runningPuts > 0 || puts.contains(target)))) {
                     continue;
                 }
                 covered.put(target, entry);

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** The puts of one cache that an invalidation must not overtake on another connection. Thread-safe. */
 public final class RunningPuts {
@@ -17,22 +18,33 @@ public final class RunningPuts {
 
     private volatile long lastFailure = System.nanoTime() - DOUBT_NANOS;
 
-    /** Begins a put, and returns the task that ends it. */
-    public Runnable begin(List<Target> targets) {
+    /** Begins a put, before it waits for anything. Returns the task that ends it, which may run more than once. */
+    public Runnable begin(String key) {
+        Target target = new Target.Key(key);
         CompletableFuture<Void> put = new CompletableFuture<>();
-        for (Target target : targets) {
-            running.compute(target, (same, others) -> {
-                Set<CompletableFuture<Void>> puts = others == null ? new HashSet<>(2) : others;
-                puts.add(put);
-                return puts;
-            });
-        }
+        running.compute(target, (same, others) -> {
+            Set<CompletableFuture<Void>> puts = others == null ? new HashSet<>(2) : others;
+            puts.add(put);
+            return puts;
+        });
         return () -> {
-            for (Target target : targets) {
-                running.computeIfPresent(target, (same, puts) -> puts.remove(put) && puts.isEmpty() ? null : puts);
-            }
+            running.computeIfPresent(target, (same, puts) -> puts.remove(put) && puts.isEmpty() ? null : puts);
             put.complete(null);
         };
+    }
+
+    /** Runs a blocking put, and returns its result. */
+    public boolean run(String key, BooleanSupplier put) {
+        Runnable ended = begin(key);
+        try {
+            return put.getAsBoolean();
+        } finally {
+            ended.run();
+        }
+    }
+
+    boolean contains(Target target) {
+        return running.containsKey(target);
     }
 
     /** Completes when the puts of the targets that are running now have ended. Never fails. */

@@ -16,7 +16,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -47,6 +49,7 @@ public final class TagLog {
     /** By the hash of a key, the position after that of the last invalid value. */
     private final AtomicLongArray rejected = new AtomicLongArray(REJECTION_SLOTS);
 
+    private final Set<CompletableFuture<Long>> awaitedPositions = ConcurrentHashMap.newKeySet();
     private final AtomicReference<CompletableFuture<Void>> fetching = new AtomicReference<>();
     private volatile long checkedAt = System.nanoTime() - MAX_AGE_NANOS;
     private volatile long doubtedAt = checkedAt;
@@ -60,6 +63,16 @@ public final class TagLog {
     /** Returns the position for a value whose load begins now. */
     public long position() {
         return index.position().version();
+    }
+
+    /** Returns the position after a {@link #refresh}, and before this instance's later invalidations. Never fails. */
+    public CompletableFuture<Long> latestPosition() {
+        CompletableFuture<Long> latest = refresh().handle((done, unavailable) -> position());
+        if (!latest.isDone()) {
+            awaitedPositions.add(latest);
+            Future<?> unused = latest.thenRun(() -> awaitedPositions.remove(latest));
+        }
+        return latest;
     }
 
     /** Returns whether no known invalidation applies to a value. */
@@ -161,7 +174,7 @@ public final class TagLog {
 
     /** @param caches those with this log's key prefix and Redis, by name */
     CompletableFuture<Void> invalidate(Map<String, CacheEntry> caches, long[] hashes) {
-        CompletableFuture<Void> logged = DONE;
+        CompletableFuture<Void> logged = CompletableFuture.allOf(awaitedPositions.toArray(CompletableFuture<?>[]::new));
         for (int from = 0; from < hashes.length; from += MAX_TAGS_PER_CALL) {
             long[] some = Arrays.copyOfRange(hashes, from, Math.min(hashes.length, from + MAX_TAGS_PER_CALL));
             logged = logged.thenCompose(
