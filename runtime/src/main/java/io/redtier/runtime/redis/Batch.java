@@ -54,9 +54,10 @@ final class Batch {
             List<Part> parts = parts();
             while (!parts.isEmpty()) {
                 long bytes = send(connection, parts, transfer, silence);
-                // The end of a large request is still in the socket's buffer.
+                // A large request can still be in the socket's buffer, and shares the bandwidth with other large
+                // requests.
                 long millis =
-                        silence.toMillis() + timeout * Math.min(bytes, CallSizes.SMALL_BATCH) / CallSizes.SMALL_BATCH;
+                        silence.toMillis() + timeout * Math.min(bytes, CallSizes.LARGE_BATCH) / CallSizes.SMALL_BATCH;
                 long sent = System.nanoTime();
                 meanwhile.run();
                 long first =
@@ -65,6 +66,7 @@ final class Batch {
                 for (Part part : parts) {
                     Object reply = read(connection, Math.toIntExact(replies.isEmpty() ? first : millis));
                     replies.add(reply);
+                    transfer.received(CallSizes.of(reply));
                     if (!(reply instanceof JedisNoScriptException)) {
                         part.answer(reply);
                         if (part.merged == null) {

@@ -54,7 +54,7 @@ final class CallSizes {
         return bytes;
     }
 
-    private static long of(Object reply) {
+    static long of(Object reply) {
         if (reply instanceof byte[] bytes) {
             return bytes.length;
         }

@@ -18,6 +18,9 @@ final class NodeConnections {
     private final WriteConnections writes;
     private final Semaphore largeReads;
     private final Semaphore largeWrites;
+    /** Any read can be large, so reads and large writes together leave an eighth of the connections to small writes. */
+    private final Semaphore unreserved;
+
     private final Set<Connection> discarded = ConcurrentHashMap.newKeySet();
     private volatile long lastTimeout = System.nanoTime();
     /** Paused writes time out too, which must not fail the reads that wait for other reads. */
@@ -27,6 +30,8 @@ final class NodeConnections {
         this.settings = settings;
         this.timeoutNanos = settings.commandTimeout().toNanos();
         this.writes = new WriteConnections(pool, settings, bySlot, this::awaitConnection);
+        int reserved = settings.sharing() ? settings.maxConnections() / 8 : 0;
+        this.unreserved = new Semaphore(settings.maxConnections() - reserved);
         int share = Math.max(1, settings.maxConnections() * 3 / 8);
         this.largeReads = new Semaphore(share, true);
         this.largeWrites = new Semaphore(share, true);
@@ -38,7 +43,7 @@ final class NodeConnections {
 
     BorrowedConnection borrow(Traffic traffic, boolean large) {
         if (!large) {
-            return borrow(traffic);
+            return traffic == Traffic.READ ? borrowUnreserved(traffic) : borrow(traffic);
         }
         Semaphore permits = traffic == Traffic.READ ? largeReads : largeWrites;
         long since = System.nanoTime();
@@ -47,9 +52,19 @@ final class NodeConnections {
             if ((traffic == Traffic.READ ? lastReadTimeout : lastTimeout) - since > 0) {
                 throw WriteConnections.exhausted();
             }
-            return borrow(traffic).afterReturn(permits::release);
+            return borrowUnreserved(traffic).afterReturn(permits::release);
         } catch (RuntimeException | Error e) {
             permits.release();
+            throw e;
+        }
+    }
+
+    private BorrowedConnection borrowUnreserved(Traffic traffic) {
+        awaitConnection(unreserved);
+        try {
+            return borrow(traffic).afterReturn(unreserved::release);
+        } catch (RuntimeException | Error e) {
+            unreserved.release();
             throw e;
         }
     }

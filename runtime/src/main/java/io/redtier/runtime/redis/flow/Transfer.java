@@ -17,15 +17,19 @@ public final class Transfer {
     /** A transfer, or a wait for other transfers, takes at most this many command timeouts. */
     public static final int MAX_TIMEOUTS = 10;
 
+    private static final int PROGRESS_BYTES = 1 << 20;
     private static final Set<Transfer> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final Connection connection;
-    private final long latestEnd;
+    private final long maxNanos;
+    private long latestEnd;
+    private long receivedBytes;
     private volatile long deadline;
     private volatile boolean aborted;
 
     private Transfer(Connection connection, long nanos) {
         this.connection = connection;
+        this.maxNanos = nanos;
         this.latestEnd = System.nanoTime() + nanos;
         this.deadline = latestEnd;
     }
@@ -52,6 +56,16 @@ public final class Transfer {
     /** Ends the bound of {@link #writeWithin}. */
     public void written() {
         deadline = latestEnd;
+    }
+
+    /** Notes a complete reply. The time limit restarts after each MiB, because a batch can be much larger than expected. */
+    public void received(long bytes) {
+        receivedBytes += bytes;
+        if (receivedBytes >= PROGRESS_BYTES) {
+            receivedBytes = 0;
+            latestEnd = System.nanoTime() + maxNanos;
+            deadline = latestEnd;
+        }
     }
 
     /** Throws after an abort. Jedis would reconnect for the next command, so that replies would reach the wrong calls. */
