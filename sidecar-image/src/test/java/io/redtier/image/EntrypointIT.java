@@ -20,6 +20,7 @@ class EntrypointIT {
         "memory.max,                   max,                 '',      '',                          64,  48",
         "memory/memory.limit_in_bytes, 9223372036854771712, '',      '',                          64,  48",
         "memory.max,                   536870912,           '',      -Xmx40m,                     40,  128",
+        "memory.max,                   201326592,           '',      -Xms80m,                     80,  48",
         "memory.max,                   536870912,           '',      -XX:MaxRAMPercentage=25.0,   128, 128",
         "memory.max,                   536870912,           -Xmx96m, -XX:MaxDirectMemorySize=20m, 96,  20"
     })
