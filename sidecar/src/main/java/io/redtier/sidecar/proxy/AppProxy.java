@@ -36,11 +36,12 @@ final class AppProxy {
             CorsHeaders corsHeaders,
             AdmittedRequests admitted,
             RequestSpans spans,
-            InFlightRequests inFlight) {
+            InFlightRequests inFlight,
+            StalledConnections stalled) {
         this.spans = spans;
         this.admitted = admitted;
         this.connections = connections;
-        this.streaming = new ResponseStreaming(vertx, admitted);
+        this.streaming = new ResponseStreaming(vertx, admitted, stalled);
         this.corsHeaders = corsHeaders;
         this.originClient = new OriginClient(connections, streaming, inFlight);
         this.webSockets = new WebSockets(connections.forUpgrades(), connections.address());

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -33,6 +34,8 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private final Runnable onShed;
     private Http2Connection http2;
     private boolean awaitsHead = true;
+    private PipelinedRequests pipelined;
+    private boolean rejected;
     private boolean decoded;
     private boolean closed;
     /** The decoder keeps a buffer for the longest line that it has read. */
@@ -52,8 +55,23 @@ final class ConnectionMemory extends ChannelDuplexHandler {
         awaitsHead = false;
         if (handler == null) {
             pipeline.addBefore("handler", "request heads", new Heads());
+            pipelined = new PipelinedRequests(memory, onShed);
+            // IdleConnections must see the same messages as Vert.x.
+            String next = pipeline.get(IdleConnections.HANDLER) == null ? "handler" : IdleConnections.HANDLER;
+            pipeline.addBefore(next, "pipelined requests", pipelined);
         } else {
             http2 = handler.connection();
+            // It was accepted at the size of an HTTP/1 connection.
+            countUploads();
+            shedIf(pipeline.context(this), memory.free(Priority.CONNECTION) < 0);
+        }
+    }
+
+    /** Notes that a request begins, or gets a 503 because the budget has no room. */
+    void started(Channel channel, boolean hasRoom) {
+        if (pipelined != null) {
+            pipelined.started(channel);
+            rejected = !hasRoom;
         }
     }
 
@@ -73,6 +91,8 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         int bytes = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
         long before = extra;
+        int lineBefore = lineBuffer;
+        rejected = false;
         decoded = false;
         context.fireChannelRead(message);
         if (http2 != null) {
@@ -81,7 +101,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
         } else if (awaitsHead && !decoded) {
             resize(extra + (long) HEAD_COPIES * bytes);
             shedIf(context, memory.free(Priority.REQUEST) < 0);
-        } else if (extra > before && memory.free(Priority.ACCEPTED) < 0) {
+        } else if (rejected && extra > lineBefore - FREE_LINE) {
             // The request got a 503, but its connection would keep the larger buffer.
             ChannelFuture unused = context.channel().close();
         }

@@ -33,6 +33,8 @@ import java.util.concurrent.TimeUnit;
  * requests nothing. For one event loop.
  */
 final class IdleConnections {
+    static final String HANDLER = "whole requests";
+
     private static final String VERTX_TIMER = "idle";
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int LOOKS = 12;
@@ -78,7 +80,7 @@ final class IdleConnections {
         clients.put(connection, client);
         channel.closeFuture().addListener(closed -> clients.remove(connection));
         if (channel.pipeline().get(Http2ConnectionHandler.class) == null) {
-            channel.pipeline().addBefore("handler", "whole requests", client);
+            channel.pipeline().addBefore("handler", HANDLER, client);
         }
     }
 
@@ -191,7 +193,6 @@ final class IdleConnections {
                 readSince = now;
             }
             return last != null
-
                     // An answer that has begun may be one half of a talk.
                     && (!last.response().headWritten() || last.response().ended())
                     && now - readSince > unfinished.toNanos();

@@ -11,9 +11,11 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpUtils;
+import io.vertx.core.http.impl.headers.HeadersMultiMap;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,8 +47,17 @@ public final class InFlightRequests {
 
     /** Returns the memory that a request in flight needs. */
     static long bytesOf(String uri, Iterable<Map.Entry<String, String>> headers) {
-        long bytes = REQUEST_BYTES + 3L * uri.length();
-        for (Map.Entry<String, String> header : headers) {
+        return REQUEST_BYTES + bytesOfHead(uri, headers);
+    }
+
+    /** Returns the memory that the head of a request needs. */
+    static long bytesOfHead(String uri, Iterable<Map.Entry<String, String>> headers) {
+        long bytes = 3L * uri.length();
+        // The default iterator would convert each name to a string.
+        Iterator<? extends Map.Entry<? extends CharSequence, ? extends CharSequence>> entries =
+                headers instanceof HeadersMultiMap http1 ? http1.iteratorCharSequence() : headers.iterator();
+        while (entries.hasNext()) {
+            var header = entries.next();
             bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
         }
         return bytes;
@@ -96,10 +107,14 @@ public final class InFlightRequests {
     }
 
     /** Delays the shutdown until the app has answered a request whose client has left. Its invalidations run in the quiet period. */
-    void awaitWithoutClient(Future<?> answer) {
+    void awaitWithoutClient(HttpServerRequest request, Future<?> answer) {
+        // The request also keeps its closed connection.
+        long bytes = ConnectionMemory.BYTES + bytesOf(request.uri(), request.headers());
+        memory.reserve(bytes);
         withoutClient.incrementAndGet();
         answer.onComplete(done -> {
             lastNanos = System.nanoTime();
+            memory.release(bytes);
             withoutClient.decrementAndGet();
         });
     }

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.AttributeKey;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.memory.MemoryBudget.Priority;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class LoadShedding {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadShedding.class);
+    private static final AttributeKey<ConnectionMemory> MEMORY = AttributeKey.valueOf("redtier-memory");
     private static final String METRIC = "redtier.sidecar.shed";
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
@@ -86,9 +88,11 @@ public final class LoadShedding {
         }
         ConnectionMemory reserved = new ConnectionMemory(memory, this::recordShedConnection);
         channel.pipeline().addFirst(reserved);
+        channel.attr(MEMORY).set(reserved);
         channel.closeFuture().addListener(closed -> {
             connections.decrementAndGet();
-            reserved.closed();
+            // The buffers and the request stay in memory until the event loop runs its tasks.
+            channel.eventLoop().execute(reserved::closed);
         });
         return true;
     }
@@ -118,7 +122,13 @@ public final class LoadShedding {
     /** Does the same, and tells {@code onShed} about each request that gets a 503. */
     Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next, Handler<HttpServerRequest> onShed) {
         return request -> {
-            if (requests.getAsInt() < limits.requests() && memory.free(Priority.REQUEST) > 0) {
+            Channel channel = ((ConnectionBase) request.connection()).channel();
+            ConnectionMemory connection = channel.attr(MEMORY).get();
+            boolean hasRoom = memory.free(Priority.REQUEST) > 0;
+            if (connection != null) {
+                connection.started(channel, hasRoom);
+            }
+            if (hasRoom && requests.getAsInt() < limits.requests()) {
                 next.handle(request);
                 return;
             }
@@ -129,6 +139,10 @@ public final class LoadShedding {
                     // A gateway would take the status 200 of a gRPC response for a successful check.
                     .answerAsJson(request);
         };
+    }
+
+    StalledConnections stalled() {
+        return stalled;
     }
 
     LargeHeadBudget largeHeads() {

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,8 +119,13 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         // Replaces the handler that the proxy is about to set, which resets the request at once.
         eventLoop.runOnContext(later -> {
             if (!request.response().isComplete() && !client.ended()) {
+                AtomicBoolean left = new AtomicBoolean();
                 client.exceptionHandler(failure -> {
-                    inFlight.awaitWithoutClient(request.response());
+                    // A reset connection reports two failures.
+                    if (left.getAndSet(true)) {
+                        return;
+                    }
+                    inFlight.awaitWithoutClient(context.request().proxiedRequest(), request.response());
                     long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> AppCodec.abort(request));
                     request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
                 });

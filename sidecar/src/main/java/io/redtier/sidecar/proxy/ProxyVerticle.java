@@ -123,7 +123,8 @@ public final class ProxyVerticle extends AbstractVerticle {
         CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 
-        AppProxy app = new AppProxy(vertx, connections, corsHeaders, admitted, spans, inFlightRequests);
+        AppProxy app =
+                new AppProxy(vertx, connections, corsHeaders, admitted, spans, inFlightRequests, shedding.stalled());
         BatchedHandler cache = caching.handler(
                 vertx,
                 workers,

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.codec.http2.Http2Error;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.vertx.core.Future;
@@ -14,6 +15,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.streams.WriteStream;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
@@ -36,10 +38,12 @@ final class ResponseStreaming implements ProxyInterceptor {
 
     private final Vertx vertx;
     private final AdmittedRequests admittedRequests;
+    private final StalledConnections stalled;
     private long dateSecond;
     private String date;
 
-    ResponseStreaming(Vertx vertx, AdmittedRequests admittedRequests) {
+    ResponseStreaming(Vertx vertx, AdmittedRequests admittedRequests, StalledConnections stalled) {
+        this.stalled = stalled;
         this.vertx = vertx;
         this.admittedRequests = admittedRequests;
     }
@@ -122,10 +126,20 @@ final class ResponseStreaming implements ProxyInterceptor {
             }
         });
         Promise<Void> sent = Promise.promise();
-        body.stream()
-                .pipe()
-                .endOnFailure(false)
-                .to(admitted == null ? response : new SettledResponse(response, body.length(), admitted), sent);
+        WriteStream<Buffer> client =
+                admitted == null ? response : new SettledResponse(response, body.length(), admitted);
+        if (clientRequest.version() == HttpVersion.HTTP_2) {
+            CountedStream counted = new CountedStream(client, body.length(), stalled, () -> {
+                // Clients may take the default code, NO_ERROR, for the end of the body.
+                if (!response.ended() && !response.closed()) {
+                    response.reset(Http2Error.CANCEL.code());
+                }
+                AppCodec.abort(answer.request());
+            });
+            sent.future().onComplete(end -> counted.release());
+            client = counted;
+        }
+        body.stream().pipe().endOnFailure(false).to(client, sent);
         // The head of an empty response is all of it, so it waits for the release of the permits.
         if (context.get(HEAD_ALONE, Boolean.class) != null && (admitted == null || body.length() != 0)) {
             // Often something of the body is there by then, too.

@@ -1,0 +1,121 @@
+package io.redtier.sidecar.proxy;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.WriteStream;
+
+/**
+ * Counts a forwarded HTTP/2 response in the memory budget while its client does not read it. Flow control stalls such a stream
+ * while its connection stays writable. For one event loop.
+ */
+final class CountedStream implements WriteStream<Buffer> {
+    /** The full queue of a paused response, and the last read from the app. */
+    private static final int MAX_BYTES = 192 << 10;
+    /** A stream of small messages queues less: at most one read, and about this many of its parts. */
+    private static final int QUEUED_PARTS = 96;
+
+    private static final int READ_BYTES = 64 << 10;
+
+    private final Context eventLoop = Vertx.currentContext();
+    private final WriteStream<Buffer> response;
+    private final StalledConnections stalled;
+    private final Runnable abortRequest;
+    private final long length;
+    private Handler<Void> onDrain;
+    private long written;
+    private long largestPart;
+    private boolean counted;
+    private boolean aborted;
+
+    /**
+     * @param length of the body, or -1 if it is unknown
+     * @param abortRequest resets the stream and the request to the app
+     */
+    CountedStream(WriteStream<Buffer> response, long length, StalledConnections stalled, Runnable abortRequest) {
+        this.response = response;
+        this.length = length;
+        this.stalled = stalled;
+        this.abortRequest = abortRequest;
+    }
+
+    /** A pipe sets this handler whenever it pauses. */
+    @Override
+    public CountedStream drainHandler(Handler<Void> handler) {
+        onDrain = handler;
+        response.drainHandler(drained -> resume());
+        response.exceptionHandler(reset -> abortLater(() -> {}));
+        counted = true;
+        long queued = length < 0 ? Math.min(READ_BYTES, written) + QUEUED_PARTS * largestPart : length;
+        if (!stalled.tryAddStream(this, Math.min(MAX_BYTES, queued))) {
+            aborted = true;
+            resume();
+            abortLater(() -> {});
+        }
+        return this;
+    }
+
+    /** Stops counting the stream. */
+    void release() {
+        if (counted) {
+            counted = false;
+            stalled.remove(this);
+        }
+    }
+
+    private void resume() {
+        release();
+        onDrain.handle(null);
+    }
+
+    /** Resumes the pipe, so that its queue is discarded. For any thread. */
+    void abortLater(Runnable onAbort) {
+        eventLoop.runOnContext(later -> {
+            onAbort.run();
+            aborted = true;
+            abortRequest.run();
+            resume();
+        });
+    }
+
+    @Override
+    public Future<Void> write(Buffer data) {
+        written += data.length();
+        largestPart = Math.max(largestPart, data.length());
+        return aborted ? failure() : response.write(data);
+    }
+
+    @Override
+    public void write(Buffer data, Handler<AsyncResult<Void>> handler) {
+        write(data).onComplete(handler);
+    }
+
+    @Override
+    public void end(Handler<AsyncResult<Void>> handler) {
+        (aborted ? failure() : response.end()).onComplete(handler);
+    }
+
+    private static Future<Void> failure() {
+        return Future.failedFuture("the client has stopped reading the response");
+    }
+
+    @Override
+    public boolean writeQueueFull() {
+        return !aborted && response.writeQueueFull();
+    }
+
+    @Override
+    public CountedStream exceptionHandler(Handler<Throwable> handler) {
+        response.exceptionHandler(handler);
+        return this;
+    }
+
+    @Override
+    public CountedStream setWriteQueueMaxSize(int maxSize) {
+        response.setWriteQueueMaxSize(maxSize);
+        return this;
+    }
+}
