@@ -162,6 +162,10 @@ final class SlotMigrator {
     private void mark(Slots slots) {
         setSlots(to, slots, "IMPORTING", step.from().id());
         setSlots(from, slots, "MIGRATING", step.to().id());
+        if (step.isBegun()) {
+            // Redis 7.0 ignores a new owner of an importing slot, so it rejects the keys after a failover.
+            setSlots(to, slots, "NODE", step.from().id());
+        }
     }
 
     /**

@@ -214,6 +214,8 @@ class SlotReversalIT {
             assertThatThrownBy(() -> successor.get(tag + 0)).hasMessageStartingWith("ASK");
         }
         assertThat(hook.join()).isZero();
+        // Redis 7.0 forgets the owner of an importing slot when it learns of the demotion.
+        await().atMost(Duration.ofSeconds(60)).until(() -> to.clusterNodes().contains("slave " + replica.id()));
         finish();
         assertThat(to.clusterCountKeysInSlot(slot)).isEqualTo(50);
     }
