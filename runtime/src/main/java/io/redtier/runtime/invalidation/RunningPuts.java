@@ -19,6 +19,7 @@ public final class RunningPuts {
     private volatile long lastFailure = System.nanoTime() - DOUBT_NANOS;
 
     /** Begins a put, before it waits for anything. Returns the task that ends it, which may run more than once. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     public Runnable begin(String key) {
         Target target = new Target.Key(key);
         CompletableFuture<Void> put = new CompletableFuture<>();

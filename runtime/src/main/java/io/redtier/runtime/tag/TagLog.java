@@ -66,6 +66,7 @@ public final class TagLog {
     }
 
     /** Returns the position after a {@link #refresh}, and before this instance's later invalidations. Never fails. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     public CompletableFuture<Long> latestPosition() {
         CompletableFuture<Long> latest = refresh().handle((done, unavailable) -> position());
         if (!latest.isDone()) {

@@ -92,6 +92,7 @@ public final class Transfer {
     }
 
     /** Closes the connections of all overdue transfers in this process. Does not block. */
+    @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the set is concurrent
     public static void abortOverdue() {
         long now = System.nanoTime();
         for (Transfer transfer : RUNNING) {
