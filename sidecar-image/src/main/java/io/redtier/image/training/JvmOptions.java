@@ -28,6 +28,9 @@ final class JvmOptions {
                 // Less inlining more than halves the JIT compiler's work under the first load, and saves memory.
                 "-XX:InlineSmallCode=1000",
                 "-XX:FreqInlineSize=150",
+                // A method whose optimization needs more memory keeps its simpler code.
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=MemLimit,*.*,24m",
                 // At five times the default thresholds, code that runs only during the start stays interpreted.
                 "-XX:Tier3InvocationThreshold=1000",
                 "-XX:Tier3MinInvocationThreshold=500",
@@ -43,6 +46,7 @@ final class JvmOptions {
     }
 
     static List<String> using(Path cache) {
-        return List.of("-XX:AOTCache=" + cache);
+        // At a random address, the JVM rewrites all 40 MiB of the cache, which the kernel can then no longer reclaim.
+        return List.of("-XX:AOTCache=" + cache, "-XX:ArchiveRelocationMode=0");
     }
 }
