@@ -1,5 +1,6 @@
 package io.redtier.operator.policy;
 
+import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.PolicyStatus;
@@ -14,7 +15,6 @@ import io.redtier.operator.policy.status.PolicyAncestors;
 import io.redtier.operator.policy.status.PolicyStatuses;
 import io.redtier.operator.policy.status.SidecarWarnings;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import jakarta.inject.Singleton;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.zjsonpatch.JsonDiff;
+import io.redtier.compiler.injection.InjectionRules;
 import io.redtier.operator.admission.NamespaceLimits;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
@@ -107,7 +108,7 @@ public class AdmissionReviews {
                 .put("reason", "Forbidden")
                 .put(
                         "message",
-                        why + ". The pod's label " + Injection.LABEL + ": " + Injection.REQUIRED
+                        why + ". The pod's label " + InjectionRules.LABEL + ": " + InjectionRules.REQUIRED
                                 + " prevents it from starting without the sidecar; set the label to \"true\""
                                 + " to allow that");
     }

@@ -8,6 +8,13 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.redtier.compiler.injection.InjectedPod;
+import io.redtier.compiler.injection.InjectionRules;
+import io.redtier.compiler.injection.MeshProxy;
+import io.redtier.compiler.injection.PortRedirection;
+import io.redtier.compiler.injection.SidecarAnnotations;
+import io.redtier.compiler.injection.SidecarNames;
+import io.redtier.compiler.injection.SidecarResources;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimits;
@@ -31,15 +38,6 @@ import java.util.stream.Stream;
  * @param refusal why it gets nothing, and what to write instead; null if it gets something or has it
  */
 public record Injection(Pod pod, List<String> warnings, String refusal) {
-    static final String LABEL = "redtier.io/inject";
-    static final String MOUNT = "mount";
-    /** The sidecar, or no pod. */
-    static final String REQUIRED = "required";
-
-    /** For the pod of {@code helm test}, which has no workload and only checks that the webhook is called. */
-    private static final String CHECK = "check";
-
-    private static final String SIDECAR = "true";
     private static final String POLICY = "redtier-policy";
     private static final String BINDING = "redtier-binding";
 
@@ -52,29 +50,27 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
     public static Injection of(
             Pod asked, String namespace, NamespaceLimits limits, InjectionSettings settings, String quietToken) {
         Map<String, String> labels = asked.getMetadata().getLabels();
-        String mode = labels == null ? "" : labels.getOrDefault(LABEL, "");
-        if (mode.equals(CHECK) && InjectedPod.workloadOf(asked, namespace).isEmpty()) {
+        String mode = labels == null ? "" : labels.getOrDefault(InjectionRules.LABEL, "");
+        if (mode.equals(InjectionRules.CHECK)
+                && InjectedPod.workloadOf(asked, namespace).isEmpty()) {
             return new Injection(marked(asked), List.of(), null);
         }
-        if (!asksForSidecar(mode) && !mode.equals(MOUNT)) {
-            return refused(asked, unknown(mode));
+        if (!InjectionRules.asksForSidecar(mode) && !mode.equals(InjectionRules.MOUNT)) {
+            return refused(asked, InjectionRules.unknown(mode));
         }
         Optional<Workload> workload = InjectedPod.workloadOf(asked, namespace);
         if (workload.isEmpty()) {
-            return refused(
-                    asked,
-                    "policies apply to pods of Deployments, StatefulSets, DaemonSets and other controllers only; nothing is"
-                            + " injected");
+            return refused(asked, InjectionRules.NO_WORKLOAD);
         }
         Pod pod = withVolumes(asked, workload.get());
-        if (mode.equals(MOUNT)) {
+        if (mode.equals(InjectionRules.MOUNT)) {
             pod.getSpec().getContainers().forEach(Injection::mount);
             return new Injection(pod, List.of(), null);
         }
         if (InjectedPod.sidecar(asked.getSpec()).isPresent()) {
             return new Injection(asked, List.of(), null);
         }
-        Optional<String> refusal = refusal(asked);
+        Optional<String> refusal = InjectionRules.refusal(asked);
         if (refusal.isPresent()) {
             return refused(asked, refusal.get());
         }
@@ -89,13 +85,13 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
             redirection.takeOver();
             SidecarContainer.letServeOn(redirection.container(), pod.getSpec().getTerminationGracePeriodSeconds());
         }
-        MeshProxy.bypass(pod, SidecarContainer.MANAGEMENT);
+        MeshProxy.bypass(pod, SidecarNames.MANAGEMENT_PORT);
         List<Container> before = new ArrayList<>(pod.getSpec().getInitContainers());
         before.add(MeshProxy.positionAfterMesh(before), sidecar);
         pod.getSpec().setInitContainers(before);
         SidecarContainer.authorizeHooks(pod, quietToken);
         SidecarResources resources = SidecarResources.of(pod);
-        resources.applyTo(pod, sidecar, limits, settings);
+        SidecarContainer.setResources(pod, sidecar, resources.given(), limits, settings);
         letPull(pod, settings);
         return new Injection(
                 pod,
@@ -124,28 +120,7 @@ public record Injection(Pod pod, List<String> warnings, String refusal) {
     /** Whether the pod is not to start without the sidecar. */
     boolean isRequired() {
         Map<String, String> labels = pod.getMetadata().getLabels();
-        return labels != null && REQUIRED.equals(labels.get(LABEL));
-    }
-
-    private static boolean asksForSidecar(String mode) {
-        return SIDECAR.equals(mode) || REQUIRED.equals(mode);
-    }
-
-    /** Why a pod with the label, and without the sidecar, can't have it; empty if it can. */
-    static Optional<String> refusal(Pod pod) {
-        String mode = pod.getMetadata().getLabels().get(LABEL);
-        if (!asksForSidecar(mode)) {
-            return Optional.of(unknown(mode));
-        }
-        return Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
-                ? Optional.of(
-                        "a pod with hostNetwork shares its ports with its Kubernetes node, so nothing is injected;"
-                                + " remove hostNetwork from the pod template, or use the library")
-                : Optional.ofNullable(PortRedirection.of(pod).problem());
-    }
-
-    private static String unknown(String mode) {
-        return "label " + LABEL + " is \"" + mode + "\"; use \"true\", \"required\" or \"mount\"";
+        return labels != null && InjectionRules.REQUIRED.equals(labels.get(InjectionRules.LABEL));
     }
 
     private static Injection refused(Pod pod, String why) {

@@ -1,9 +1,9 @@
 package io.redtier.operator.webhook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.redtier.compiler.injection.SidecarAnnotations.TrustedProxies;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.NamespaceLimitsCache;
-import io.redtier.operator.webhook.SidecarAnnotations.TrustedProxies;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -42,7 +42,7 @@ public class InjectionRoute {
 
     /** On the port of everything else, whose TLS {@code QUARKUS_HTTP_SSL_*} configures. */
     void register(@Observes Router router) {
-        TrustedProxies.of(settings)
+        TrustedProxies.of(settings.trustedProxies())
                 .mistakes()
                 .forEach(mistake -> LOG.warnf(
                         "REDTIER_INJECTION_TRUSTED_PROXIES (chart value injection.trustedProxies): %s."

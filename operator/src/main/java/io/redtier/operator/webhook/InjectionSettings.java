@@ -1,5 +1,6 @@
 package io.redtier.operator.webhook;
 
+import io.redtier.compiler.injection.SidecarAnnotations;
 import io.redtier.operator.image.ImageSettings;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -17,7 +18,7 @@ public interface InjectionSettings extends ImageSettings {
     String trustedProxies();
 
     /** An empty text is no value for the configuration. */
-    String NONE = "none";
+    String NONE = SidecarAnnotations.TrustedProxies.NONE;
 
     /** Whether pods that were started without their sidecar are evicted, one at a time, unless they say otherwise. */
     @WithDefault("false")

@@ -4,14 +4,15 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redtier.compiler.injection.LocalApiAnnotations;
+import io.redtier.compiler.injection.PortRedirection;
+import io.redtier.compiler.injection.SidecarNames;
 import io.redtier.runtime.protocol.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Turns on the local API and the delivery of jobs in a pod that is being injected. */
 final class LocalApiInjection {
-    static final int PORT = 15902;
-
     private static final String JOB_TOKEN = "REDTIER_JOB_TOKEN";
 
     private LocalApiInjection() {}
@@ -23,8 +24,8 @@ final class LocalApiInjection {
             return;
         }
         List<Container> apps = PortRedirection.appContainers(pod);
-        set(sidecar, "REDTIER_API_PORT", Integer.toString(PORT));
-        apps.forEach(app -> set(app, "REDTIER_API_URL", "http://127.0.0.1:" + PORT));
+        set(sidecar, "REDTIER_API_PORT", Integer.toString(SidecarNames.API_PORT));
+        apps.forEach(app -> set(app, "REDTIER_API_URL", "http://127.0.0.1:" + SidecarNames.API_PORT));
         if (asked.queues().isEmpty()) {
             return;
         }
@@ -46,7 +47,7 @@ final class LocalApiInjection {
                 .withNewPreStop()
                 .withNewHttpGet()
                 .withPath("/health/quiet?longest=0s&exit=true")
-                .withNewPort(SidecarContainer.MANAGEMENT)
+                .withNewPort(SidecarNames.MANAGEMENT_PORT)
                 .endHttpGet()
                 .endPreStop()
                 .build());

@@ -10,11 +10,18 @@ import io.fabric8.kubernetes.api.model.LifecycleHandlerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.redtier.compiler.injection.PortRedirection;
+import io.redtier.compiler.injection.SidecarAnnotations;
+import io.redtier.compiler.injection.SidecarAnnotations.TrustedProxies;
+import io.redtier.compiler.injection.SidecarNames;
 import io.redtier.operator.PodParts;
+import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.admission.ResourceFit;
 import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.image.ProxyEnvironment;
 import io.redtier.operator.image.SidecarImage;
-import io.redtier.operator.webhook.SidecarAnnotations.TrustedProxies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +30,6 @@ import java.util.stream.Stream;
 
 /** The container of the sidecar as it is injected. Pure. */
 final class SidecarContainer {
-    static final String NAME = "redtier";
-    static final String PORT_OF_APP = "REDTIER_APP_PORT";
-    static final int PORT = 15080;
-    static final int MANAGEMENT = 15901;
     /** What the chart's PodMonitor calls that port. */
     private static final String METRICS = "redtier-metrics";
 
@@ -54,15 +57,15 @@ final class SidecarContainer {
             SidecarAnnotations annotations,
             InjectionSettings settings,
             String quietToken) {
-        return SidecarImage.container(NAME, settings)
+        return SidecarImage.container(SidecarNames.CONTAINER, settings)
                 // A native sidecar: it starts before the app and ends after it.
                 .withRestartPolicy("Always")
                 .withEnv(environment(redirection, annotations, settings, quietToken))
                 .withPorts(
                         redirection.port() == null
                                 ? List.of()
-                                : List.of(PodParts.port(redirection.port().getName(), PORT)))
-                .addToPorts(PodParts.port(METRICS, MANAGEMENT))
+                                : List.of(PodParts.port(redirection.port().getName(), SidecarNames.PROXY_PORT)))
+                .addToPorts(PodParts.port(METRICS, SidecarNames.MANAGEMENT_PORT))
                 .withStartupProbe(probe("/health/live", 1, 60))
                 .withReadinessProbe(probe("/health/ready", 5, 1))
                 .withLivenessProbe(probe("/health/live", 10, 6))
@@ -70,6 +73,20 @@ final class SidecarContainer {
                 .addToLimits(cpuLimit(redirection.container(), settings))
                 .endResources()
                 .build();
+    }
+
+    /** Gives the pod's sidecar the given resources, and fits the remaining defaults to them and to the namespace. */
+    static void setResources(
+            Pod pod,
+            Container sidecar,
+            ResourceRequirements given,
+            NamespaceLimits limits,
+            InjectionSettings settings) {
+        sidecar.setResources(new ResourceRequirementsBuilder(sidecar.getResources())
+                .addToRequests(given.getRequests())
+                .addToLimits(given.getLimits())
+                .build());
+        new ResourceFit(limits, given, SidecarImage.fallback(settings)).applyTo(pod.getSpec(), sidecar.getName());
     }
 
     /** Only where the app has one, too. */
@@ -91,14 +108,16 @@ final class SidecarContainer {
             String quietToken) {
         List<EnvVar> environment = new ArrayList<>();
         if (redirection.port() != null) {
-            environment.add(new EnvVar("REDTIER_LISTEN_PORT", Integer.toString(PORT), null));
-            environment.add(
-                    new EnvVar(PORT_OF_APP, Integer.toString(redirection.port().getContainerPort()), null));
+            environment.add(new EnvVar("REDTIER_LISTEN_PORT", Integer.toString(SidecarNames.PROXY_PORT), null));
+            environment.add(new EnvVar(
+                    SidecarNames.APP_PORT_VARIABLE,
+                    Integer.toString(redirection.port().getContainerPort()),
+                    null));
         }
-        environment.add(new EnvVar("REDTIER_MANAGEMENT_PORT", Integer.toString(MANAGEMENT), null));
+        environment.add(new EnvVar("REDTIER_MANAGEMENT_PORT", Integer.toString(SidecarNames.MANAGEMENT_PORT), null));
         environment.add(new EnvVar("REDTIER_QUIET_TOKEN", quietToken, null));
         List<String> trusted = annotations.trustedProxies() == null
-                ? TrustedProxies.of(settings).networks()
+                ? TrustedProxies.of(settings.trustedProxies()).networks()
                 : annotations.trustedProxies();
         if (!trusted.isEmpty()) {
             environment.add(new EnvVar("REDTIER_TRUSTED_PROXIES", String.join(",", trusted), null));
@@ -138,7 +157,7 @@ final class SidecarContainer {
             lifecycle.setPreStop(new LifecycleHandlerBuilder()
                     .withNewHttpGet()
                     .withPath(QUIET + "?longest=" + longest + "s" + parameters)
-                    .withNewPort(MANAGEMENT)
+                    .withNewPort(SidecarNames.MANAGEMENT_PORT)
                     .endHttpGet()
                     .build());
             app.setLifecycle(lifecycle);
@@ -169,11 +188,11 @@ final class SidecarContainer {
                 && action.getPath() != null
                 && action.getPath().startsWith(QUIET)
                 && action.getPort() != null
-                && Integer.toString(MANAGEMENT)
+                && Integer.toString(SidecarNames.MANAGEMENT_PORT)
                         .equals(String.valueOf(action.getPort().getValue()));
     }
 
     private static Probe probe(String path, int period, int failures) {
-        return SidecarImage.probe(MANAGEMENT, path, period, 3, failures);
+        return SidecarImage.probe(SidecarNames.MANAGEMENT_PORT, path, period, 3, failures);
     }
 }

@@ -3,6 +3,8 @@ package io.redtier.operator.webhook;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.redtier.compiler.injection.InjectedPod;
+import io.redtier.compiler.injection.InjectionRules;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -45,8 +47,8 @@ public final class SidecarEviction {
                 : pod.getMetadata().getAnnotations().get(ANNOTATION);
         return said == null
                 ? byDefault
-                        || Injection.REQUIRED.equals(
-                                pod.getMetadata().getLabels().get(Injection.LABEL))
+                        || InjectionRules.REQUIRED.equals(
+                                pod.getMetadata().getLabels().get(InjectionRules.LABEL))
                 : said.equals("true");
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.webhook;
 
+import io.redtier.compiler.injection.InjectionRules;
 import io.redtier.operator.webhook.WebhookServer.ServerCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -42,7 +43,7 @@ final class WebhookSelfTest {
                   "name": "app", "image": "app",
                   "ports": [{"name": "http", "containerPort": 8080}],
                   "readinessProbe": {"httpGet": {"path": "/", "port": "http"}}}]}}}}
-            """.formatted(UID, Injection.LABEL);
+            """.formatted(UID, InjectionRules.LABEL);
 
     private WebhookSelfTest() {}
 

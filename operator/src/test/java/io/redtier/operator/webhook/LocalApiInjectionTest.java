@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.injection.InjectedPod;
+import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.Namespaces;
 import io.smallrye.config.SmallRyeConfigBuilder;

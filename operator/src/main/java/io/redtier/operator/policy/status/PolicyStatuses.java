@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.rules.Acceptance;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
@@ -17,7 +18,6 @@ import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;
-import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.Workload;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.compiler.warnings.ProxyWarnings;
-import io.redtier.operator.webhook.InjectedPod;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.redtier.operator.webhook.InjectedPod;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.config;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.directives.RefusedDirectives;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.injection.InjectedPod;
+import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.routes.NamespaceRoutes;
 import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.compiler.rules.ClusterId;
@@ -20,8 +22,6 @@ import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.status.Brief;
-import io.redtier.operator.webhook.InjectedPod;
-import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.Workload;

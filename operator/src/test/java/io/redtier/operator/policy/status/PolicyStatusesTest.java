@@ -18,6 +18,7 @@ import static io.redtier.operator.policy.status.PolicyStatusSamples.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
@@ -25,7 +26,6 @@ import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.operator.webhook.SidecarBypassCheck;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package io.redtier.operator.policy.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.webhook.InjectedPod;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.directives.RefusedDirectives;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param pathPrefix null for none
  * @param mistakes   each with its remedy
  */
-record LocalApiAnnotations(
+public record LocalApiAnnotations(
         boolean enabled, List<String> queues, Integer jobPort, String pathPrefix, List<String> mistakes) {
     static final String API = "redtier.io/api";
 
@@ -29,7 +29,7 @@ record LocalApiAnnotations(
     private static final Pattern QUEUE = Pattern.compile("[a-z0-9-]{1,63}");
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*){1,16}");
     private static final Set<Integer> SIDECAR_PORTS =
-            Set.of(SidecarContainer.PORT, SidecarContainer.MANAGEMENT, LocalApiInjection.PORT);
+            Set.of(SidecarNames.PROXY_PORT, SidecarNames.MANAGEMENT_PORT, SidecarNames.API_PORT);
 
     /** Returns whether a pod asks for the API. Receiving jobs implies it. */
     static boolean isEnabled(Pod pod) {
@@ -37,7 +37,7 @@ record LocalApiAnnotations(
         return "true".equals(annotations.get(API)) || !queues(annotations).isEmpty();
     }
 
-    static LocalApiAnnotations of(Pod pod) {
+    public static LocalApiAnnotations of(Pod pod) {
         Map<String, String> annotations = annotations(pod);
         List<String> mistakes = new ArrayList<>();
         List<String> queues = queues(annotations);

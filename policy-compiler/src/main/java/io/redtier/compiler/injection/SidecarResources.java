@@ -1,14 +1,9 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.redtier.operator.admission.Amounts;
-import io.redtier.operator.admission.NamespaceLimits;
-import io.redtier.operator.admission.ResourceFit;
-import io.redtier.operator.image.SidecarImage;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,21 +17,21 @@ import java.util.regex.Pattern;
  *
  * @param mistakes a warning for each ignored annotation
  */
-record SidecarResources(ResourceRequirements given, List<String> mistakes) {
+public record SidecarResources(ResourceRequirements given, List<String> mistakes) {
 
     private static final Map<String, String> REQUESTS =
-            Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-request", Amounts.MEMORY, "redtier.io/sidecar-memory-request");
+            Map.of("cpu", "redtier.io/sidecar-cpu-request", "memory", "redtier.io/sidecar-memory-request");
     private static final Map<String, String> LIMITS =
-            Map.of(Amounts.CPU, "redtier.io/sidecar-cpu-limit", Amounts.MEMORY, "redtier.io/sidecar-memory-limit");
+            Map.of("cpu", "redtier.io/sidecar-cpu-limit", "memory", "redtier.io/sidecar-memory-limit");
     private static final Pattern CPU = Pattern.compile("\\d{1,5}m|\\d{1,2}(\\.\\d{1,3})?");
     private static final Pattern MEMORY = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?[MG]i?");
 
-    static SidecarResources of(Pod pod) {
+    public static SidecarResources of(Pod pod) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         ResourceRequirementsBuilder given = new ResourceRequirementsBuilder();
         List<String> mistakes = new ArrayList<>();
-        for (String resource : List.of(Amounts.CPU, Amounts.MEMORY)) {
+        for (String resource : List.of("cpu", "memory")) {
             Optional<Quantity> request = read(annotations, resource, REQUESTS.get(resource), mistakes);
             Optional<Quantity> limit = read(annotations, resource, LIMITS.get(resource), mistakes);
             limit.ifPresent(amount -> given.addToLimits(resource, amount));
@@ -56,7 +51,7 @@ record SidecarResources(ResourceRequirements given, List<String> mistakes) {
         if (value == null) {
             return Optional.empty();
         }
-        boolean isCpu = resource.equals(Amounts.CPU);
+        boolean isCpu = resource.equals("cpu");
         if ((isCpu ? CPU : MEMORY).matcher(value).matches()
                 && new Quantity(value).getNumericalAmount().compareTo(BigDecimal.ZERO) > 0) {
             return Optional.of(new Quantity(value));
@@ -64,14 +59,5 @@ record SidecarResources(ResourceRequirements given, List<String> mistakes) {
         mistakes.add("annotation " + name + " is ignored: \"" + value + "\" is not valid; use a quantity such as "
                 + (isCpu ? "500m" : "256Mi"));
         return Optional.empty();
-    }
-
-    /** Gives the pod's sidecar these resources, and fits the remaining defaults to them and to the namespace. */
-    void applyTo(Pod pod, Container sidecar, NamespaceLimits limits, InjectionSettings settings) {
-        sidecar.setResources(new ResourceRequirementsBuilder(sidecar.getResources())
-                .addToRequests(given.getRequests())
-                .addToLimits(given.getLimits())
-                .build());
-        new ResourceFit(limits, given, SidecarImage.fallback(settings)).applyTo(pod.getSpec(), sidecar.getName());
     }
 }

@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -35,10 +35,10 @@ public record InjectedPod(
         String refusal) {
 
     /** The label of pods that ask for something to be injected. */
-    public static final String LABEL = Injection.LABEL;
+    public static final String LABEL = InjectionRules.LABEL;
 
     /** The value of the label of pods that ask for no sidecar. */
-    public static final String MOUNT = Injection.MOUNT;
+    public static final String MOUNT = InjectionRules.MOUNT;
 
     /** The label by which pods of a ReplicaSet tell whose it is: its kind, by the label. */
     private static final Map<String, String> BY_HASH =
@@ -61,7 +61,7 @@ public record InjectedPod(
     }
 
     /** The same for a pod that has yet to be created in {@code namespace}: what it says itself tells its workload. */
-    static Optional<Workload> workloadOf(Pod pod, String namespace) {
+    public static Optional<Workload> workloadOf(Pod pod, String namespace) {
         List<OwnerReference> owners = pod.getMetadata().getOwnerReferences();
         return owners == null
                 ? Optional.empty()
@@ -96,7 +96,7 @@ public record InjectedPod(
     }
 
     /** Whether all its containers have ended for good. */
-    static boolean hasEnded(Pod pod) {
+    public static boolean hasEnded(Pod pod) {
         return pod.getStatus() != null
                 && ENDED.contains(String.valueOf(pod.getStatus().getPhase()));
     }
@@ -119,21 +119,21 @@ public record InjectedPod(
                         null,
                         null,
                         List.of(),
-                        Injection.refusal(pod).orElse(null)));
+                        InjectionRules.refusal(pod).orElse(null)));
     }
 
     /** The sidecar of a pod, also one that somebody wrote by hand. */
-    static Optional<Container> sidecar(PodSpec spec) {
+    public static Optional<Container> sidecar(PodSpec spec) {
         return Stream.of(spec.getInitContainers(), spec.getContainers())
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
-                .filter(container -> SidecarContainer.NAME.equals(container.getName()))
+                .filter(container -> SidecarNames.CONTAINER.equals(container.getName()))
                 .findFirst();
     }
 
     private static String port(Container sidecar) {
         return sidecar.getPorts().stream()
-                .filter(port -> !Objects.equals(port.getContainerPort(), SidecarContainer.MANAGEMENT))
+                .filter(port -> !Objects.equals(port.getContainerPort(), SidecarNames.MANAGEMENT_PORT))
                 .map(ContainerPort::getName)
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -142,7 +142,7 @@ public record InjectedPod(
 
     private static Integer appPort(Container sidecar) {
         return sidecar.getEnv().stream()
-                .filter(variable -> SidecarContainer.PORT_OF_APP.equals(variable.getName()))
+                .filter(variable -> SidecarNames.APP_PORT_VARIABLE.equals(variable.getName()))
                 .map(EnvVar::getValue)
                 .filter(value -> value != null && value.matches("\\d{1,5}"))
                 .map(Integer::valueOf)

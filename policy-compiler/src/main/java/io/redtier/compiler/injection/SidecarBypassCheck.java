@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The proxy that a service mesh has injected into a pod. API servers call webhooks in the order of their names, so the
  * meshes have already run, and they are not called again for our sidecar.
  */
-enum MeshProxy {
+public enum MeshProxy {
     ISTIO("traffic.sidecar.istio.io/excludeInboundPorts", "-d", "istio-proxy", "istio-init", "istio-validation"),
     LINKERD(
             "config.linkerd.io/skip-inbound-ports",
@@ -47,7 +47,7 @@ enum MeshProxy {
     }
 
     /** Returns the first position among the init containers at which the mesh has set up the pod's network. */
-    static int positionAfterMesh(List<Container> initContainers) {
+    public static int positionAfterMesh(List<Container> initContainers) {
         int position = initContainers.size();
         while (position > 0 && !isPartOfMesh(initContainers.get(position - 1))) {
             position--;
@@ -59,7 +59,7 @@ enum MeshProxy {
      * Lets connections to {@code port} bypass the proxy, if the pod has one. The kubelet's probes and hooks use no mTLS,
      * and a proxy that is a regular container does not even run until our sidecar has passed its startup probe.
      */
-    static void bypass(Pod pod, int port) {
+    public static void bypass(Pod pod, int port) {
         for (MeshProxy mesh : values()) {
             if (Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                     .anyMatch(mesh::owns)) {

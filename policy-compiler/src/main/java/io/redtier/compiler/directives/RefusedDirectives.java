@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.config;
+package io.redtier.compiler.directives;
 
 import io.redtier.crds.rediscluster.ConfigRules;
 import java.util.HexFormat;
@@ -80,7 +80,7 @@ public final class RefusedDirectives {
         put(reasons, "use spec.persistence instead", ConfigRules.OF_PERSISTENCE);
         put(reasons, "use spec.auth instead", ConfigRules.OF_AUTH);
         put(reasons, OWNED, ConfigRules.OF_OPERATOR);
-        put(reasons, "it can leave the sentinels without a replica to promote; remove it", List.of(RedisConf.PRIORITY));
+        put(reasons, "it can leave the sentinels without a replica to promote; remove it", List.of("replica-priority"));
         put(reasons, DANGEROUS, ConfigRules.DANGEROUS_ONES);
         return reasons;
     }

@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  * @param port      with a name; null with a problem, and in a worker pod, whose sidecar has no proxy
  * @param problem   why there is none, for people; null if there is one
  */
-record PortRedirection(Container container, ContainerPort port, String problem) {
+public record PortRedirection(Container container, ContainerPort port, String problem) {
     static final String PORT = "redtier.io/port";
     private static final String USUAL = "http";
     private static final String NONE = "none";
 
     /** The named port that the annotation {@code redtier.io/port} names, else the only one, else the one named http. */
-    static PortRedirection of(Pod pod) {
+    public static PortRedirection of(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         String wanted = annotations == null ? null : annotations.get(PORT);
         List<PortRedirection> named = new ArrayList<>();
@@ -66,7 +66,7 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
     }
 
     /** Returns the containers that no mesh has injected. */
-    static List<Container> appContainers(Pod pod) {
+    public static List<Container> appContainers(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .filter(container -> !MeshProxy.isPartOfMesh(container))
                 .toList();
@@ -81,7 +81,7 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
      * Kubernetes 1.33 Services look for names among the ports of usual containers alone, and all containers of a pod
      * share their ports.
      */
-    void takeOver() {
+    public void takeOver() {
         String name = port.getName();
         IntOrString number = new IntOrString(port.getContainerPort());
         Stream.of(container.getLivenessProbe(), container.getReadinessProbe(), container.getStartupProbe())
@@ -92,7 +92,7 @@ record PortRedirection(Container container, ContainerPort port, String problem) 
         }
         port.setName(null);
         List<ContainerPort> ports = new ArrayList<>(container.getPorts());
-        ports.add(new ContainerPort(SidecarContainer.PORT, null, null, name, "TCP"));
+        ports.add(new ContainerPort(SidecarNames.PROXY_PORT, null, null, name, "TCP"));
         container.setPorts(ports);
     }
 

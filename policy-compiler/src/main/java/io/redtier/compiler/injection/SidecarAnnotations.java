@@ -1,4 +1,4 @@
-package io.redtier.operator.webhook;
+package io.redtier.compiler.injection;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.runtime.document.Network;
@@ -15,17 +15,17 @@ import java.util.Set;
  * @param appProtocol what the app speaks; null if nothing is said about it that can be used
  * @param mistakes what is left out, and what to write instead
  */
-record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<String> mistakes) {
+public record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<String> mistakes) {
 
     private static final String TRUSTED_PROXIES = "redtier.io/trusted-proxies";
     static final String APP_PROTOCOL = "redtier.io/app-protocol";
     private static final Set<String> PROTOCOLS = Set.of("Http1", "H2c");
 
-    static SidecarAnnotations of(Pod pod) {
+    public static SidecarAnnotations of(Pod pod) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         String said = annotations.get(TRUSTED_PROXIES);
-        TrustedProxies proxies = TrustedProxies.read(said == null || said.equals(InjectionSettings.NONE) ? "" : said);
+        TrustedProxies proxies = TrustedProxies.of(said == null ? "" : said);
         List<String> mistakes = new ArrayList<>();
         proxies.mistakes().forEach(mistake -> mistakes.add("annotation " + TRUSTED_PROXIES + ": " + mistake));
         String protocol = annotations.get(APP_PROTOCOL);
@@ -45,10 +45,12 @@ record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<
      * @param networks those that are some
      * @param mistakes about the others, and what to write instead
      */
-    record TrustedProxies(List<String> networks, List<String> mistakes) {
+    public record TrustedProxies(List<String> networks, List<String> mistakes) {
+
+        public static final String NONE = "none";
 
         /** @param text CIDRs separated by commas */
-        static TrustedProxies read(String text) {
+        public static TrustedProxies read(String text) {
             List<String> networks = new ArrayList<>();
             List<String> mistakes = new ArrayList<>();
             for (String part : text.split(",", -1)) {
@@ -63,9 +65,9 @@ record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<
             return new TrustedProxies(List.copyOf(networks), List.copyOf(mistakes));
         }
 
-        /** Those of the operator's settings. */
-        static TrustedProxies of(InjectionSettings settings) {
-            return read(settings.trustedProxies().equals(InjectionSettings.NONE) ? "" : settings.trustedProxies());
+        /** Reads a setting, which may be {@code none}. */
+        public static TrustedProxies of(String setting) {
+            return read(setting.equals(NONE) ? "" : setting);
         }
     }
 }
