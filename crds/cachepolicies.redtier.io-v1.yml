@@ -531,12 +531,12 @@ spec:
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: cache names must be at most 63 lower-case letters, digits
-                    and '-', for example products
-                  messageExpression: '''invalid cache name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
-                    example products'''
-                  rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
+                - message: cache names must be at most 63 letters, digits and . _
+                    - with a letter or digit at both ends
+                  messageExpression: '''invalid cache name: '' + self.filter(k, !k.matches(''^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$''))[0]
+                    + ''; use at most 63 letters, digits and . _ - with a letter or
+                    digit at both ends, or the mapped name from the log of the app'''
+                  rule: self.all(k, k.matches('^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'))
               clusterRef:
                 properties:
                   kind:
@@ -856,9 +856,10 @@ spec:
                       ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
                       not in the default group apps; set group: '' + (self.kind ==
                       ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
-                      ''a policy cannot select a '' + self.kind + '' of group apps;
-                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
-                      of that kind and a pod selector'''
+                      self.kind == ''CronJob'' ? ''the kind CronJob is not in the
+                      default group apps; set group: batch'' : ''a policy cannot select
+                      a '' + self.kind + '' of group apps; set kind: Deployment, StatefulSet
+                      or DaemonSet, or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
@@ -874,9 +875,9 @@ spec:
                       ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector) || (self.group
-                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
-                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
-                      && self.kind == 'Ingress')
+                      == 'batch' && self.kind == 'CronJob') || (self.group == 'gateway.networking.k8s.io'
+                      && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (self.group
+                      == 'networking.k8s.io' && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -1347,6 +1348,10 @@ spec:
                   used:
                     type: integer
                 type: object
+              undeclaredCaches:
+                items:
+                  type: string
+                type: array
               usage:
                 items:
                   properties:
@@ -2123,17 +2128,17 @@ spec:
                       remove it, or set http
                     rule: has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders)
                       || !self.tags.forwardHeaders
-                description: 'Caches by name. The name is part of the Redis key: <keyPrefix><cache>:{<key>}.
-                  Default: none.'
+                description: 'Caches by name. Names are case-sensitive, and part of
+                  the Redis key: <keyPrefix><cache>:{<key>}. Default: none.'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
-                - message: cache names must be at most 63 lower-case letters, digits
-                    and '-', for example products
-                  messageExpression: '''invalid cache name: '' + self.filter(k, !k.matches(''^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$''))[0]
-                    + ''; use at most 63 lower-case letters, digits and \''-\'', for
-                    example products'''
-                  rule: self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))
+                - message: cache names must be at most 63 letters, digits and . _
+                    - with a letter or digit at both ends
+                  messageExpression: '''invalid cache name: '' + self.filter(k, !k.matches(''^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$''))[0]
+                    + ''; use at most 63 letters, digits and . _ - with a letter or
+                    digit at both ends, or the mapped name from the log of the app'''
+                  rule: self.all(k, k.matches('^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'))
               clusterRef:
                 description: The RedisCluster that stores the data. Each cache, lock
                   and queue can override this reference.
@@ -2488,9 +2493,9 @@ spec:
                       default: apps
                       description: 'API group of the target: gateway.networking.k8s.io
                         for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io
-                        for an Ingress, or for example argoproj.io for a Rollout.
-                        A workload outside the group apps requires a selector. Default:
-                        apps.'
+                        for an Ingress, batch for a CronJob, or for example argoproj.io
+                        for a Rollout. A workload outside the group apps requires
+                        a selector, except for a CronJob. Default: apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2499,9 +2504,9 @@ spec:
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
                       description: 'Kind of the target: Deployment, StatefulSet or
-                        DaemonSet. With another group, any kind that has pods, for
-                        example Rollout. A RateLimitPolicy can also target an HTTPRoute,
-                        GRPCRoute, Gateway or Ingress.'
+                        DaemonSet, or CronJob with the group batch. With another group,
+                        any kind that has pods, for example Rollout. A RateLimitPolicy
+                        can also target an HTTPRoute, GRPCRoute, Gateway or Ingress.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
@@ -2525,7 +2530,8 @@ spec:
                     selector:
                       description: Label selector for the workload's pods, as in the
                         workload's spec.selector. Only for workloads outside the group
-                        apps. The policy takes effect when a matching pod exists.
+                        apps; omit it for a CronJob. The policy takes effect when
+                        a matching pod exists.
                       properties:
                         matchExpressions:
                           items:
@@ -2557,9 +2563,10 @@ spec:
                       ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
                       not in the default group apps; set group: '' + (self.kind ==
                       ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
-                      ''a policy cannot select a '' + self.kind + '' of group apps;
-                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
-                      of that kind and a pod selector'''
+                      self.kind == ''CronJob'' ? ''the kind CronJob is not in the
+                      default group apps; set group: batch'' : ''a policy cannot select
+                      a '' + self.kind + '' of group apps; set kind: Deployment, StatefulSet
+                      or DaemonSet, or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
@@ -2575,9 +2582,9 @@ spec:
                       ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector) || (self.group
-                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
-                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
-                      && self.kind == 'Ingress')
+                      == 'batch' && self.kind == 'CronJob') || (self.group == 'gateway.networking.k8s.io'
+                      && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (self.group
+                      == 'networking.k8s.io' && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -3308,6 +3315,13 @@ spec:
                       it holds. After a reset, the usage before the reset.
                     type: integer
                 type: object
+              undeclaredCaches:
+                description: Caches that the workloads of this CachePolicy use and
+                  that no policy declares, by the names to add to spec.caches. At
+                  most 20, in alphabetical order.
+                items:
+                  type: string
+                type: array
               usage:
                 description: The memory that the keys of this policy use on each Redis,
                   estimated by sampling.

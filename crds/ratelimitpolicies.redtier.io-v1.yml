@@ -794,9 +794,10 @@ spec:
                       ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
                       not in the default group apps; set group: '' + (self.kind ==
                       ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
-                      ''a policy cannot select a '' + self.kind + '' of group apps;
-                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
-                      of that kind and a pod selector'''
+                      self.kind == ''CronJob'' ? ''the kind CronJob is not in the
+                      default group apps; set group: batch'' : ''a policy cannot select
+                      a '' + self.kind + '' of group apps; set kind: Deployment, StatefulSet
+                      or DaemonSet, or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
@@ -812,9 +813,9 @@ spec:
                       ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector) || (self.group
-                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
-                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
-                      && self.kind == 'Ingress')
+                      == 'batch' && self.kind == 'CronJob') || (self.group == 'gateway.networking.k8s.io'
+                      && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (self.group
+                      == 'networking.k8s.io' && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -1290,6 +1291,10 @@ spec:
                   used:
                     type: integer
                 type: object
+              undeclaredCaches:
+                items:
+                  type: string
+                type: array
               usage:
                 items:
                   properties:
@@ -2346,9 +2351,9 @@ spec:
                       default: apps
                       description: 'API group of the target: gateway.networking.k8s.io
                         for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io
-                        for an Ingress, or for example argoproj.io for a Rollout.
-                        A workload outside the group apps requires a selector. Default:
-                        apps.'
+                        for an Ingress, batch for a CronJob, or for example argoproj.io
+                        for a Rollout. A workload outside the group apps requires
+                        a selector, except for a CronJob. Default: apps.'
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2357,9 +2362,9 @@ spec:
                         rule: self.matches('^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$')
                     kind:
                       description: 'Kind of the target: Deployment, StatefulSet or
-                        DaemonSet. With another group, any kind that has pods, for
-                        example Rollout. A RateLimitPolicy can also target an HTTPRoute,
-                        GRPCRoute, Gateway or Ingress.'
+                        DaemonSet, or CronJob with the group batch. With another group,
+                        any kind that has pods, for example Rollout. A RateLimitPolicy
+                        can also target an HTTPRoute, GRPCRoute, Gateway or Ingress.'
                       maxLength: 63
                       pattern: ^[A-Z][A-Za-z0-9]*$
                       type: string
@@ -2383,7 +2388,8 @@ spec:
                     selector:
                       description: Label selector for the workload's pods, as in the
                         workload's spec.selector. Only for workloads outside the group
-                        apps. The policy takes effect when a matching pod exists.
+                        apps; omit it for a CronJob. The policy takes effect when
+                        a matching pod exists.
                       properties:
                         matchExpressions:
                           items:
@@ -2415,9 +2421,10 @@ spec:
                       ''Gateway'', ''Ingress''] ? ''the kind '' + self.kind + '' is
                       not in the default group apps; set group: '' + (self.kind ==
                       ''Ingress'' ? '''' : ''gateway.'') + ''networking.k8s.io'' :
-                      ''a policy cannot select a '' + self.kind + '' of group apps;
-                      set kind: Deployment, StatefulSet or DaemonSet, or set the group
-                      of that kind and a pod selector'''
+                      self.kind == ''CronJob'' ? ''the kind CronJob is not in the
+                      default group apps; set group: batch'' : ''a policy cannot select
+                      a '' + self.kind + '' of group apps; set kind: Deployment, StatefulSet
+                      or DaemonSet, or set the group of that kind and a pod selector'''
                     rule: self.group != 'apps' || self.kind in ['Deployment', 'StatefulSet',
                       'DaemonSet']
                   - fieldPath: .selector
@@ -2433,9 +2440,9 @@ spec:
                       ? '', or remove the group'' : '''')'
                     reason: FieldValueRequired
                     rule: self.group == 'apps' || has(self.selector) || (self.group
-                      == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute',
-                      'GRPCRoute', 'Gateway']) || (self.group == 'networking.k8s.io'
-                      && self.kind == 'Ingress')
+                      == 'batch' && self.kind == 'CronJob') || (self.group == 'gateway.networking.k8s.io'
+                      && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (self.group
+                      == 'networking.k8s.io' && self.kind == 'Ingress')
                   - fieldPath: .selector
                     message: selector applies only to kinds outside the group apps;
                       remove selector, or set the group of the kind
@@ -3172,6 +3179,13 @@ spec:
                       it holds. After a reset, the usage before the reset.
                     type: integer
                 type: object
+              undeclaredCaches:
+                description: Caches that the workloads of this CachePolicy use and
+                  that no policy declares, by the names to add to spec.caches. At
+                  most 20, in alphabetical order.
+                items:
+                  type: string
+                type: array
               usage:
                 description: The memory that the keys of this policy use on each Redis,
                   estimated by sampling.

@@ -1,4 +1,4 @@
-# spec.caches: Invalid value: invalid cache name: Top Products; use at most 63 lower-case letters, digits and '-', for example products
+# spec.caches: Invalid value: invalid cache name: Top Products; use at most 63 letters, digits and . _ - with a letter or digit at both ends, or the mapped name from the log of the app
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -67,14 +67,14 @@ public class CachePolicySpec {
     private Boolean reportTopKeys;
 
     @JsonPropertyDescription(
-            "Caches by name. The name is part of the Redis key: <keyPrefix><cache>:{<key>}. Default: none.")
+            "Caches by name. Names are case-sensitive, and part of the Redis key: <keyPrefix><cache>:{<key>}. Default: none.")
     @Size(max = 64)
     @ValidationRule(
-            value = "self.all(k, k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))",
-            message = "cache names must be at most 63 lower-case letters, digits and '-', for example products",
+            value = "self.all(k, k.matches('^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'))",
+            message = "cache names must be at most 63 letters, digits and . _ - with a letter or digit at both ends",
             messageExpression =
-                    "'invalid cache name: ' + self.filter(k, !k.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'))[0] + '; use "
-                            + "at most 63 lower-case letters, digits and \\'-\\', for example products'")
+                    "'invalid cache name: ' + self.filter(k, !k.matches('^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'))[0] + '; use "
+                            + "at most 63 letters, digits and . _ - with a letter or digit at both ends, or the mapped name from the log of the app'")
     private Map<String, CacheSpec> caches;
 
     @JsonPropertyDescription(

@@ -45,6 +45,11 @@ public class PolicyStatus {
     @JsonPropertyDescription("Recent metrics of the caches that were used.")
     private List<CacheStatus> caches;
 
+    @JsonPropertyDescription(
+            "Caches that the workloads of this CachePolicy use and that no policy declares, by the names to add to "
+                    + "spec.caches. At most 20, in alphabetical order.")
+    private List<String> undeclaredCaches;
+
     @JsonPropertyDescription("Recent metrics of the limits that were used.")
     private List<LimitStatus> limits;
 

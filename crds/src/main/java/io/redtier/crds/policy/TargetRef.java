@@ -21,11 +21,13 @@ import lombok.Data;
         messageExpression =
                 "self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway', 'Ingress'] ? 'the kind ' + self.kind + ' is not in the "
                         + "default group apps; set group: ' + (self.kind == 'Ingress' ? '' : 'gateway.') + 'networking.k8s.io' : "
+                        + "self.kind == 'CronJob' ? 'the kind CronJob is not in the default group apps; set group: batch' : "
                         + "'a policy cannot select a ' + self.kind + ' of group apps; set kind: Deployment, StatefulSet or "
                         + "DaemonSet, or set the group of that kind and a pod selector'",
         fieldPath = ".kind")
 @ValidationRule(
         value = "self.group == 'apps' || has(self.selector)"
+                + " || (self.group == 'batch' && self.kind == 'CronJob')"
                 + " || (self.group == 'gateway.networking.k8s.io' && self.kind in ['HTTPRoute', 'GRPCRoute', 'Gateway'])"
                 + " || (self.group == 'networking.k8s.io' && self.kind == 'Ingress')",
         message = "a kind outside the group apps requires a pod selector; set selector",
@@ -57,15 +59,15 @@ public class TargetRef {
 
     @JsonPropertyDescription(
             "API group of the target: gateway.networking.k8s.io for an HTTPRoute, GRPCRoute or Gateway, networking.k8s.io "
-                    + "for an Ingress, or for example argoproj.io for a Rollout. A workload outside the group apps requires "
-                    + "a selector. Default: apps.")
+                    + "for an Ingress, batch for a CronJob, or for example argoproj.io for a Rollout. A workload outside the "
+                    + "group apps requires a selector, except for a CronJob. Default: apps.")
     @Default("apps")
     @Size(max = 63)
     @ValidationRule(value = Names.ALONE, message = Names.GROUP_MESSAGE)
     private String group;
 
     @JsonPropertyDescription(
-            "Kind of the target: Deployment, StatefulSet or DaemonSet. With another group, any kind that has pods, "
+            "Kind of the target: Deployment, StatefulSet or DaemonSet, or CronJob with the group batch. With another group, any kind that has pods, "
                     + "for example Rollout. A RateLimitPolicy can also target an HTTPRoute, GRPCRoute, Gateway or Ingress.")
     @Required
     @Size(max = 63)
@@ -87,6 +89,6 @@ public class TargetRef {
 
     @JsonPropertyDescription(
             "Label selector for the workload's pods, as in the workload's spec.selector. Only for workloads outside the "
-                    + "group apps. The policy takes effect when a matching pod exists.")
+                    + "group apps; omit it for a CronJob. The policy takes effect when a matching pod exists.")
     private LabelSelector selector;
 }
