@@ -23,6 +23,7 @@ import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.cache.NearHits;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.WholeJson;
@@ -181,8 +182,8 @@ public final class HandleFactory implements AutoCloseable {
                 workers().members());
     }
 
-    private <T> PolicyCache<T> values(String name, JavaType type) {
-        Objects.requireNonNull(name, "name");
+    private <T> PolicyCache<T> values(String requested, JavaType type) {
+        String name = KeySchema.cacheName(requested);
         // One per name and type, so that callers may ask for it at each use.
         @SuppressWarnings("unchecked")
         PolicyCache<T> cache = (PolicyCache<T>) caches.computeIfAbsent(
@@ -200,8 +201,8 @@ public final class HandleFactory implements AutoCloseable {
         return new WriteBehindCache<>(values, this.<T>changes(name, type)).async(cache, backgroundTasks.operations);
     }
 
-    public <T> CacheSteps<T> steps(String name, JavaType type) {
-        Objects.requireNonNull(name, "name");
+    public <T> CacheSteps<T> steps(String requested, JavaType type) {
+        String name = KeySchema.cacheName(requested);
         @SuppressWarnings("unchecked")
         CacheSteps<T> found = (CacheSteps<T>) steps.computeIfAbsent(
                 new CacheHandle(name, type),
@@ -227,7 +228,8 @@ public final class HandleFactory implements AutoCloseable {
         return new ObjectCaches(parts, cacheJson, settings, time, tracing);
     }
 
-    private <T> PendingWrites<T> changes(String name, JavaType type) {
+    private <T> PendingWrites<T> changes(String requested, JavaType type) {
+        String name = KeySchema.cacheName(requested);
         @SuppressWarnings("unchecked")
         PendingWrites<T> changes = (PendingWrites<T>) pendingWrites.computeIfAbsent(
                 new CacheHandle(name, type),

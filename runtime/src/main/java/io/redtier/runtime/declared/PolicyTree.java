@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.runtime.declared.PolicyFields.Field;
+import io.redtier.runtime.document.KeySchema;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -40,12 +41,17 @@ final class PolicyTree {
                     .filter(known -> PolicyFields.relaxed(known.property()).equals(PolicyFields.relaxed(rest.group(1))))
                     .findFirst();
             if (field.isPresent()) {
-                ObjectNode entry = root.withObjectProperty(section)
-                        .withObjectProperty(quoted ? name.substring(1, name.length() - 1) : name);
+                ObjectNode entry =
+                        root.withObjectProperty(section).withObjectProperty(quoted ? unquoted(section, name) : name);
                 return set(entry, field.get(), rest.group(2), rest.group(3), value);
             }
         }
         return false;
+    }
+
+    private static String unquoted(String section, String quoted) {
+        String name = quoted.substring(1, quoted.length() - 1);
+        return section.equals("caches") ? KeySchema.cacheName(name) : name;
     }
 
     private static boolean set(ObjectNode entry, Field field, String index, String part, String value) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Decodes a JSON tree to a {@link PolicyDocument}, or throws with all its errors. Pure. */
 final class DocumentDecoder {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final String NAME_RULE = "use at most 63 letters, digits, '-', '_' and '.'";
     /** See {@link GatewayEntry#qualifiedLimit}. */
     private static final Pattern QUALIFIED_NAME = Pattern.compile("([a-z0-9.-]{1,253}/)?" + NAME.pattern());

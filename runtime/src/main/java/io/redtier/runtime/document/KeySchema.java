@@ -1,6 +1,9 @@
 package io.redtier.runtime.document;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +24,31 @@ public final class KeySchema {
     private static final int HALF_DIGITS = 8;
     private static final int HALF_RADIX = 16;
 
+    private static final int MAPPED_STEM_LENGTH = 54;
+    private static final int MAPPED_HASH_BYTES = 4;
+
     private KeySchema() {}
+
+    /** Returns whether a policy can declare a cache with this name. */
+    public static boolean isCacheName(String name) {
+        return DocumentDecoder.NAME.matcher(name).matches();
+    }
+
+    /**
+     * Returns the name that an application's cache has in policies, keys and metrics. A valid name is unchanged. Any other
+     * name becomes its words and a hash: {@code user:settings} becomes {@code user-settings-8d744ba4}.
+     */
+    public static String cacheName(String name) {
+        if (isCacheName(Objects.requireNonNull(name, "name"))) {
+            return name;
+        }
+        String words = name.replaceAll("[^A-Za-z0-9]+", " ").strip();
+        String stem =
+                words.substring(0, Math.min(words.length(), MAPPED_STEM_LENGTH)).strip();
+        String hash = HexFormat.of()
+                .formatHex(PolicyDocuments.sha256(name.getBytes(StandardCharsets.UTF_8)), 0, MAPPED_HASH_BYTES);
+        return (stem.isEmpty() ? "cache" : stem.replace(' ', '-')) + "-" + hash;
+    }
 
     /** The key that holds the workload's policy document, {@code redtier:policies:{shop/deployment/catalog}}. */
     public static String policyKey(Workload workload) {

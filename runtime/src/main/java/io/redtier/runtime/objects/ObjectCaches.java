@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.graph.AllowedClasses;
 import io.redtier.runtime.graph.ObjectGraphs;
 import io.redtier.runtime.trace.Tracing;
@@ -72,7 +73,8 @@ public final class ObjectCaches {
      * @param loader finds the application's classes
      */
     public ObjectCache get(String name, Type type, ClassLoader loader) {
-        return caches.computeIfAbsent(new Handle(name, json.constructType(type), loader), this::create);
+        return caches.computeIfAbsent(
+                new Handle(KeySchema.cacheName(name), json.constructType(type), loader), this::create);
     }
 
     /** Clears the caches that have no policy, because their values carry no tags. */

@@ -11,6 +11,7 @@ import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.key.KeyParts;
 import io.redtier.runtime.method.TagTemplates;
 import io.redtier.runtime.method.TtlExpression;
@@ -94,7 +95,7 @@ final class PolicyCache extends AbstractCache {
     private boolean isWrittenBehind() {
         return redtier()
                 .document()
-                .map(document -> document.caches().get(name))
+                .map(document -> document.caches().get(KeySchema.cacheName(name)))
                 .filter(policy -> policy.strategy() == CacheEntry.Strategy.WriteBehind)
                 .isPresent();
     }

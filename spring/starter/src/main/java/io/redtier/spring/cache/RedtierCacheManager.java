@@ -1,6 +1,7 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -56,8 +57,10 @@ public final class RedtierCacheManager implements CacheManager {
     /** Returns the caches of the current policies, and all others that this process has asked for. */
     @Override
     public Collection<String> getCacheNames() {
-        Set<String> names = new TreeSet<>(caches.keySet());
+        Set<String> names = new TreeSet<>();
         redtier.document().ifPresent(document -> names.addAll(document.caches().keySet()));
+        caches.keySet().forEach(name -> names.remove(KeySchema.cacheName(name)));
+        names.addAll(caches.keySet());
         return Collections.unmodifiableSet(names);
     }
 }
