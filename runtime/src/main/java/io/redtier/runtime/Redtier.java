@@ -150,6 +150,12 @@ public final class Redtier implements AutoCloseable {
         return objectCaches;
     }
 
+    /** Reports the use of a cache that no policy declares. For the sidecar, not for applications. */
+    @ApiStatus.Internal
+    public void reportUndeclaredCache(String name) {
+        policies.reports().undeclaredCache(name);
+    }
+
     /** Returns what runs each tick of a framework's scheduled methods in one instance. Not for applications. */
     @ApiStatus.Internal
     public ScheduledRuns scheduledRuns() {

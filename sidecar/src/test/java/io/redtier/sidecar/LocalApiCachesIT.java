@@ -4,6 +4,8 @@ import static io.redtier.sidecar.ApiWorld.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Cache;
+import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.sidecar.ApiWorld.Reply;
 import io.redtier.sidecar.api.ApiLimits;
 import java.io.IOException;
@@ -91,6 +93,25 @@ class LocalApiCachesIT {
                 .isEqualTo("{\"status\":\"hit\",\"value\":" + TEA_JSON + "}");
         cache.invalidate("api");
         patiently().until(() -> peek(path).equals("miss"));
+    }
+
+    @Test
+    void theLibraryAndTheSidecarReportUndeclaredCaches() {
+        world.call("GET", "caches/Products/keys/1");
+        for (int i = 10; i < 50; i++) {
+            world.java.cache("z" + i, String.class).get("1", key -> key);
+        }
+        world.java.cache("user:settings", String.class).get("1", key -> key);
+
+        String reports =
+                KeySchema.reportsKey(world.java.document().orElseThrow().workload());
+        try (Jedis redis = world.redis.connect()) {
+            patiently().untilAsserted(() -> assertThat(redis.hvals(reports).stream()
+                            .flatMap(json -> InstanceReport.read(json).stream())
+                            .map(InstanceReport::undeclaredCaches))
+                    .anyMatch(names -> names.contains("Products") && !names.contains("products"))
+                    .anyMatch(names -> names.contains("user-settings-8d744ba4") && names.size() == 20));
+        }
     }
 
     @Test

@@ -87,6 +87,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
             if (!warnedOfAbsence) {
                 LOG.warn("cache \"{}\" is bypassed, so every read calls the loader: {}", name, e.getMessage());
             }
+            policies.reports().undeclaredCache(name);
             warnedOfAbsence = true;
             absentIn = active;
             latest = null;

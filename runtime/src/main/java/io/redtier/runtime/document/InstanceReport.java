@@ -31,6 +31,7 @@ import java.util.Set;
  * @param features the {@link Features} that the instance supports; versions before 0.3.0 report none
  * @param keyErrors by token issuer, why the last attempt to load its public keys failed
  * @param unusableNodes some of the Redis nodes that the instance cannot use; versions before 1.0.0 report none
+ * @param undeclaredCaches some of the caches that were used and that the document lacks; versions before 1.2.0 report none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record InstanceReport(
@@ -46,7 +47,12 @@ public record InstanceReport(
         GatewayCalls gateway,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> features,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> keyErrors,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnusableNode> unusableNodes) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnusableNode> unusableNodes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> undeclaredCaches) {
+
+    /** The maximum number of undeclared caches in a report, and in the status of a policy. */
+    public static final int MAX_UNDECLARED_CACHES = 20;
+
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -60,6 +66,39 @@ public record InstanceReport(
         features = features == null ? Set.of() : Set.copyOf(features);
         keyErrors = keyErrors == null ? Map.of() : Map.copyOf(keyErrors);
         unusableNodes = unusableNodes == null ? List.of() : List.copyOf(unusableNodes);
+        undeclaredCaches = undeclaredCaches == null ? List.of() : List.copyOf(undeclaredCaches);
+    }
+
+    /** Creates the report of an instance that uses only declared caches. */
+    public InstanceReport(
+            String instance,
+            long generation,
+            String revision,
+            String error,
+            Map<String, CacheCounts> caches,
+            Map<String, LimitCounts> limits,
+            Set<String> unfinished,
+            List<String> untrustedProxies,
+            Map<String, String> notCached,
+            GatewayCalls gateway,
+            Set<String> features,
+            Map<String, String> keyErrors,
+            List<UnusableNode> unusableNodes) {
+        this(
+                instance,
+                generation,
+                revision,
+                error,
+                caches,
+                limits,
+                unfinished,
+                untrustedProxies,
+                notCached,
+                gateway,
+                features,
+                keyErrors,
+                unusableNodes,
+                List.of());
     }
 
     /** Creates the report of an instance that can use all Redis nodes. */

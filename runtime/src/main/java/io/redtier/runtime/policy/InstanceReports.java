@@ -3,11 +3,13 @@ package io.redtier.runtime.policy;
 import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Creates the reports of this instance for the operator. Thread-safe. */
@@ -15,8 +17,12 @@ public final class InstanceReports {
     /** Keeps a report small when a large Redis Cluster is unreachable. */
     private static final int MAX_NODES_PER_CLUSTER = 5;
 
+    /** Exceeds the size of a report, because all caches are undeclared until the first document arrives. */
+    private static final int MAX_REMEMBERED_CACHES = 1_000;
+
     private final String instanceName;
     private final RecentCounts counts;
+    private final Set<String> undeclaredCaches = ConcurrentHashMap.newKeySet();
     private volatile Supplier<List<String>> untrustedProxies = List::of;
     private volatile Supplier<Map<String, String>> notCached = Map::of;
     private volatile Supplier<Map<String, String>> keyErrors = Map::of;
@@ -35,6 +41,13 @@ public final class InstanceReports {
     /** Returns the counter of the keys that are read in a cache. */
     public HotKeys hotKeys(String cache) {
         return counts.hotKeys(cache);
+    }
+
+    /** Records the use of a cache that no policy declares. Reports name the cache until a policy declares it. */
+    public void undeclaredCache(String name) {
+        if (undeclaredCaches.size() < MAX_REMEMBERED_CACHES && KeySchema.isCacheName(name)) {
+            undeclaredCaches.add(name);
+        }
     }
 
     /** Sets the source of {@link InstanceReport#notCached}; it must not block. */
@@ -70,6 +83,11 @@ public final class InstanceReports {
                 keyErrors.get(),
                 policy.connections().values().stream()
                         .flatMap(redis -> redis.unusableNodes().stream().limit(MAX_NODES_PER_CLUSTER))
+                        .toList(),
+                undeclaredCaches.stream()
+                        .filter(name -> document != null && !document.caches().containsKey(name))
+                        .sorted()
+                        .limit(InstanceReport.MAX_UNDECLARED_CACHES)
                         .toList());
     }
 }

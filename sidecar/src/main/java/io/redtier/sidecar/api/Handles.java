@@ -54,7 +54,7 @@ final class Handles {
     }
 
     AsyncCache<RawJson> cache(String name) {
-        entry("cache", name, document().caches());
+        cachePolicy(name);
         return redtier.asyncCache(name, RawJson.class);
     }
 
@@ -64,7 +64,7 @@ final class Handles {
 
     /** Returns the policy of the cache whose key a call names, and checks that key. */
     CacheEntry valuesOf(Call call) {
-        CacheEntry policy = entry("cache", call.name(), document().caches());
+        CacheEntry policy = cachePolicy(call.name());
         if (policy.http() != null) {
             throw ApiException.badRequest("cache \"" + call.name()
                     + "\" holds HTTP responses, which are not JSON; use a cache without http for values");
@@ -82,6 +82,14 @@ final class Handles {
 
     CompletionStage<Boolean> invalidateTags(List<String> tags) {
         return redtier.invalidateTagsAsync(tags);
+    }
+
+    private CacheEntry cachePolicy(String name) {
+        Map<String, CacheEntry> caches = document().caches();
+        if (!caches.containsKey(name)) {
+            redtier.reportUndeclaredCache(name);
+        }
+        return entry("cache", name, caches);
     }
 
     private static <E> E entry(String kind, String name, Map<String, E> entries) {

@@ -13,6 +13,7 @@ import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -51,6 +54,7 @@ final class RecentActivity {
                     counts.merge(name, count, CacheCounts::plus);
                 }
             }));
+            status.setUndeclaredCaches(undeclared(shown, publishResults));
             List<CacheStatus> caches = new ArrayList<>();
             counts.forEach((name, count) ->
                     caches.add(cache(name, count, shown.options().topKeys())));
@@ -88,6 +92,19 @@ final class RecentActivity {
 
     private interface Stamp<S> {
         void set(S status, String time);
+    }
+
+    /** Returns the first undeclared caches, or null. Instances write their own reports, so the names are validated. */
+    private static List<String> undeclared(Policy policy, List<PublishResult> publishResults) {
+        Set<String> names = new TreeSet<>();
+        each(publishResults, (document, report) -> report.undeclaredCaches().stream()
+                .filter(name ->
+                        KeySchema.isCacheName(name) && !document.caches().containsKey(name))
+                .forEach(names::add));
+        names.removeAll(policy.part().caches().keySet());
+        return names.isEmpty()
+                ? null
+                : names.stream().limit(InstanceReport.MAX_UNDECLARED_CACHES).toList();
     }
 
     private static void each(List<PublishResult> publishResults, Visit visit) {
