@@ -130,6 +130,12 @@
       <artifactId>spring-data-commons</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Without its starter, which would connect every test application to localhost:6379. -->
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-redis</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-core</artifactId>
