@@ -89,6 +89,9 @@ rules:
   - apiGroups: [apps]
     resources: [deployments, daemonsets]
     verbs: [get, list, watch]
+  - apiGroups: [batch]
+    resources: [cronjobs]
+    verbs: [list, watch]
   # Routes that RateLimitPolicies name. The operator watches a kind only while a policy needs it, and never changes a route.
   - apiGroups: [gateway.networking.k8s.io]
     resources: [httproutes, grpcroutes, gateways]

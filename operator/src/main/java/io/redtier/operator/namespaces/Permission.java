@@ -22,7 +22,7 @@ record Permission(String verb, String group, String resource) {
                             "ratelimitpolicies"),
                     watch("", "configmaps", "secrets", "services", "pods", "persistentvolumeclaims"),
                     watch("apps", "statefulsets", "deployments", "daemonsets"),
-                    watch("batch", "jobs"),
+                    watch("batch", "jobs", "cronjobs"),
                     watch("policy", "poddisruptionbudgets"),
                     watch("networking.k8s.io", "networkpolicies"))
             .flatMap(permissions -> permissions)

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Answers {@code AdmissionReview} v1 requests about pods, from what they say and nothing else. Whatever is wrong, the
+ * Answers {@code AdmissionReview} v1 requests about pods, without calling the API server. Whatever is wrong, the
  * pod starts, with a warning; unless it is not to start without its sidecar. Thread-safe.
  */
 @ApplicationScoped
@@ -40,15 +40,16 @@ public class AdmissionReviews {
      * @param mayDeny whether a pod that requires its sidecar is denied if it can't have it
      * @throws JsonProcessingException if it is no JSON object with a request
      */
-    public String answer(String review, boolean mayDeny, NamespaceLimits limits) throws JsonProcessingException {
-        JsonNode request = JSON.readTree(review).path("request");
+    public String answer(String review, boolean mayDeny, NamespaceLimits limits, JobOwner owner)
+            throws JsonProcessingException {
+        JsonNode request = request(review);
         ObjectNode answer =
                 JSON.createObjectNode().put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
         ObjectNode response = answer.putObject("response")
                 .put("uid", request.path("uid").asText())
                 .put("allowed", true);
         try {
-            inject(request, response, mayDeny, limits);
+            inject(request, response, mayDeny, limits, owner);
         } catch (JsonProcessingException | RuntimeException e) {
             LOG.errorf(
                     e,
@@ -66,26 +67,30 @@ public class AdmissionReviews {
         return answer.toString();
     }
 
+    static JsonNode request(String review) throws JsonProcessingException {
+        return JSON.readTree(review).path("request");
+    }
+
     /** Returns the namespace whose limits apply to the reviewed pod; empty for the operator's self-test. */
-    static Optional<String> namespace(String review) throws JsonProcessingException {
-        JsonNode request = JSON.readTree(review).path("request");
+    static Optional<String> namespace(JsonNode request) {
         return Optional.of(request.path("namespace").asText())
                 .filter(name -> !name.isEmpty() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
     }
 
-    private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits)
+    private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits, JobOwner owner)
             throws JsonProcessingException {
         Pod asked = serialization.unmarshal(request.path("object").toString(), Pod.class);
         // Of the same model, so that the patch holds only what is changed.
         JsonNode before = JSON.readTree(serialization.asJson(asked));
         Injection injection = Injection.of(
-                asked,
+                owner.mark(asked),
                 request.path("namespace").asText(),
                 limits,
                 settings,
                 UUID.randomUUID().toString());
-        if (mayDeny && injection.isRequired() && injection.refusal() != null) {
-            deny(response, injection.refusal());
+        String problem = injection.refusal() == null ? owner.problem() : injection.refusal();
+        if (mayDeny && injection.isRequired() && problem != null) {
+            deny(response, problem);
             return;
         }
         JsonNode patch = JsonDiff.asJson(before, JSON.readTree(serialization.asJson(injection.pod())));
@@ -97,6 +102,9 @@ public class AdmissionReviews {
         }
         if (!injection.warnings().isEmpty()) {
             injection.warnings().forEach(response.putArray("warnings")::add);
+        }
+        if (owner.problem() != null) {
+            response.withArrayProperty("warnings").add("Redtier: " + owner.problem());
         }
     }
 

@@ -1,9 +1,12 @@
 package io.redtier.operator.webhook;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.redtier.compiler.injection.SidecarAnnotations.TrustedProxies;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -11,6 +14,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
@@ -31,10 +35,13 @@ public class InjectionRoute {
 
     private final AdmissionReviews reviews;
     private final NamespaceLimitsCache limits;
+    private final JobOwners jobOwners;
 
     private final InjectionSettings settings;
 
-    public InjectionRoute(AdmissionReviews reviews, NamespaceLimitsCache limits, InjectionSettings settings) {
+    public InjectionRoute(
+            AdmissionReviews reviews, NamespaceLimitsCache limits, JobOwners jobOwners, InjectionSettings settings) {
+        this.jobOwners = jobOwners;
         this.limits = limits;
         this.reviews = reviews;
         this.settings = settings;
@@ -70,26 +77,29 @@ public class InjectionRoute {
     }
 
     private void review(RoutingContext context, boolean mayDeny) {
-        limitsFor(context).onSuccess(found -> answer(context, mayDeny, found));
+        JsonNode request = request(context);
+        CompletableFuture<NamespaceLimits> found = AdmissionReviews.namespace(request)
+                .map(name -> limits.getOrNone(name, LIMITS_TIMEOUT))
+                .orElseGet(() -> CompletableFuture.completedFuture(NamespaceLimits.NONE));
+        Context eventLoop = context.vertx().getOrCreateContext();
+        Future.fromCompletionStage(jobOwners.find(request), eventLoop)
+                .onSuccess(owner -> Future.fromCompletionStage(found, eventLoop)
+                        .onSuccess(ofNamespace -> answer(context, mayDeny, ofNamespace, owner)));
     }
 
-    private Future<NamespaceLimits> limitsFor(RoutingContext context) {
+    private static JsonNode request(RoutingContext context) {
         try {
-            return AdmissionReviews.namespace(context.body().asString())
-                    .map(name -> Future.fromCompletionStage(
-                            limits.getOrNone(name, LIMITS_TIMEOUT),
-                            context.vertx().getOrCreateContext()))
-                    .orElseGet(() -> Future.succeededFuture(NamespaceLimits.NONE));
+            return AdmissionReviews.request(context.body().asString());
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            return Future.succeededFuture(NamespaceLimits.NONE); // the answer reports the invalid review
+            return MissingNode.getInstance(); // the answer reports the invalid review
         }
     }
 
-    private void answer(RoutingContext context, boolean mayDeny, NamespaceLimits found) {
+    private void answer(RoutingContext context, boolean mayDeny, NamespaceLimits found, JobOwner owner) {
         try {
             context.response()
                     .putHeader("Content-Type", "application/json")
-                    .end(reviews.answer(context.body().asString(), mayDeny, found));
+                    .end(reviews.answer(context.body().asString(), mayDeny, found, owner));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             context.response().setStatusCode(400).end("send an AdmissionReview of admission.k8s.io/v1");
         }

@@ -44,9 +44,7 @@ public final class ApiServerMock {
 
     /** The answer about a pod of a Deployment with one named port. */
     public String review(String path, String label, String spec) throws IOException {
-        HttpsURLConnection connection = connect(path);
-        try (OutputStream out = connection.getOutputStream()) {
-            out.write("""
+        return post(path, """
                     {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
                       "uid": "1", "namespace": "shop", "operation": "CREATE", "object": {
                         "apiVersion": "v1", "kind": "Pod",
@@ -56,7 +54,14 @@ public final class ApiServerMock {
                           "ownerReferences": [{
                             "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "hello-5d4f", "uid": "u", "controller": true}]},
                         "spec": %s}}}
-                    """.formatted(label, spec).getBytes(StandardCharsets.UTF_8));
+                    """.formatted(label, spec));
+    }
+
+    /** Returns the answer to an AdmissionReview. */
+    String post(String path, String review) throws IOException {
+        HttpsURLConnection connection = connect(path);
+        try (OutputStream out = connection.getOutputStream()) {
+            out.write(review.getBytes(StandardCharsets.UTF_8));
         }
         return new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -53,11 +53,11 @@ class WebhookServerMockTest {
                 .getConfigMapping(InjectionSettings.class);
         AdmissionReviews reviews = new AdmissionReviews(settings, new KubernetesSerialization()) {
             @Override
-            public String answer(String review, boolean mayDeny, NamespaceLimits limits)
+            public String answer(String review, boolean mayDeny, NamespaceLimits limits, JobOwner owner)
                     throws JsonProcessingException {
                 asked = true;
                 awaitQuietly(held);
-                return super.answer(review, mayDeny, limits);
+                return super.answer(review, mayDeny, limits, owner);
             }
         };
         NamespaceLimitsCache noLimits = new NamespaceLimitsCache(null, Clock.systemUTC()) {
@@ -66,7 +66,8 @@ class WebhookServerMockTest {
                 return CompletableFuture.completedFuture(NamespaceLimits.NONE);
             }
         };
-        server = new WebhookServer(new InjectionRoute(reviews, noLimits, settings), settings, "127.0.0.1");
+        server = new WebhookServer(
+                new InjectionRoute(reviews, noLimits, new JobOwners(null), settings), settings, "127.0.0.1");
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

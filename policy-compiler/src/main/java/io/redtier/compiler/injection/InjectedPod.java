@@ -40,6 +40,12 @@ public record InjectedPod(
     /** The value of the label of pods that ask for no sidecar. */
     public static final String MOUNT = InjectionRules.MOUNT;
 
+    /** The kind of a CronJob. */
+    public static final String CRON_JOB = "CronJob";
+
+    /** The annotation in which the webhook records the CronJob whose policies the pod of a Job gets. */
+    public static final String CRON_JOB_ANNOTATION = "redtier.io/cron-job";
+
     /** The label by which pods of a ReplicaSet tell whose it is: its kind, by the label. */
     private static final Map<String, String> BY_HASH =
             Map.of("pod-template-hash", "Deployment", "rollouts-pod-template-hash", "Rollout");
@@ -68,7 +74,15 @@ public record InjectedPod(
                 : owners.stream()
                         .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                         .findFirst()
-                        .flatMap(owner -> workloadOf(owner, pod.getMetadata().getLabels(), namespace));
+                        .flatMap(owner -> workloadOf(owner, pod.getMetadata().getLabels(), namespace))
+                        .map(owner -> cronJobOrOwner(pod, owner));
+    }
+
+    private static Workload cronJobOrOwner(Pod pod, Workload owner) {
+        Map<String, String> annotations = pod.getMetadata().getAnnotations();
+        return owner.kind().equals("Job") && annotations != null && annotations.containsKey(CRON_JOB_ANNOTATION)
+                ? new Workload(owner.namespace(), CRON_JOB, annotations.get(CRON_JOB_ANNOTATION))
+                : owner;
     }
 
     private static Optional<Workload> workloadOf(OwnerReference owner, Map<String, String> labels, String namespace) {

@@ -77,11 +77,13 @@ public record Targets(List<Workload> workloads, Map<Workload, LabelSelector> sel
     private static List<String> problems(String field, JsonNode ref, Workload target) {
         List<String> problems = new ArrayList<>();
         String group = ref.path("group").asText(APPS);
-        boolean watched = group.equals(APPS) && WATCHED.contains(target.kind());
+        boolean watched = (group.equals(APPS) && WATCHED.contains(target.kind()))
+                || (group.equals("batch") && target.kind().equals("CronJob"));
         if (!watched && (group.equals(APPS) || !ref.path("selector").isObject())) {
-            problems.add(field + ": " + group + "/" + target.kind()
-                    + " is not a supported target; use group apps with kind Deployment, StatefulSet or"
-                    + " DaemonSet, or the group of another kind with a selector for its pods");
+            problems.add(
+                    field + ": " + group + "/" + target.kind()
+                            + " is not a supported target; use group apps with kind Deployment, StatefulSet or"
+                            + " DaemonSet, group batch with kind CronJob, or the group of another kind with a selector for its pods");
         }
         if (RateLimitService.is(target)) {
             problems.add(

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.rules.Acceptance;
 import io.redtier.compiler.rules.ClusterId;
@@ -194,7 +195,9 @@ public final class PolicyStatuses {
         Map<String, EnforcementProgress> complete = new TreeMap<>();
         publishResults.forEach((result, since) -> {
             EnforcementProgress progress = effect(result, since);
-            (progress.isComplete() ? complete : progress.total() == 0 ? silent : incomplete)
+            boolean betweenRuns =
+                    progress.total() == 0 && result.workload().kind().equals(InjectedPod.CRON_JOB);
+            (progress.isComplete() || betweenRuns ? complete : progress.total() == 0 ? silent : incomplete)
                     .put(PublishedNames.text(result.workload()) + " (revision " + since.revision() + ")", progress);
         });
         if (!incomplete.isEmpty()) {
@@ -211,12 +214,16 @@ public final class PolicyStatuses {
                     + " policy document and reach its Redis");
         }
         return Enforced.ENFORCED.with(complete.entrySet().stream()
-                .map(entry -> "in effect in "
-                        + (entry.getValue().total() == 1
-                                ? "the only instance"
-                                : "all " + entry.getValue().total() + " instances")
-                        + " of " + entry.getKey())
+                .map(entry -> coverage(entry.getValue().total()) + " of " + entry.getKey())
                 .collect(Collectors.joining(", ", "", ignoredPods(publishResults.keySet()))));
+    }
+
+    private static String coverage(int instances) {
+        return switch (instances) {
+            case 0 -> "published for the next run";
+            case 1 -> "in effect in the only instance";
+            default -> "in effect in all " + instances + " instances";
+        };
     }
 
     private static String ignoredPods(Collection<PublishResult> results) {

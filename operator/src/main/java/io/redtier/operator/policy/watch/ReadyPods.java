@@ -53,7 +53,21 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
                         .withLabelSelector(selector)
                         .list()
                         .getItems())
-                .orElse(List.of());
+                .orElseGet(() -> workload.kind().equals(InjectedPod.CRON_JOB) ? ofCronJob(workload) : List.of());
+    }
+
+    /** A CronJob has no selector, but the webhook marks its pods. */
+    private List<Pod> ofCronJob(Workload workload) {
+        return client
+                .pods()
+                .inNamespace(workload.namespace())
+                .withLabel(InjectedPod.LABEL)
+                .withLabel("job-name")
+                .list()
+                .getItems()
+                .stream()
+                .filter(pod -> InjectedPod.workloadOf(pod).equals(Optional.of(workload)))
+                .toList();
     }
 
     /** Lists the scheduled pods of a workload by host name, which is the default name of their instances. */

@@ -8,8 +8,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
@@ -39,6 +41,10 @@ final class Workloads {
         add(informers, scope.all(apps.deployments()), Deployment.class, "status.readyReplicas");
         add(informers, scope.all(apps.statefulSets()), StatefulSet.class, "status.readyReplicas");
         add(informers, scope.all(apps.daemonSets()), DaemonSet.class, "status.numberReady");
+        byKind.put(
+                InjectedPod.CRON_JOB,
+                informers.addFields(
+                        scope.all(client.batch().v1().cronjobs()), CronJob.class, client, this::workloadChanged));
     }
 
     private <T extends HasMetadata> void add(
@@ -56,6 +62,7 @@ final class Workloads {
     /** Returns the resource version of the object that counts its ready pods; empty if that object is not watched. */
     Optional<String> version(Workload workload) {
         return Optional.ofNullable(podOwner(workload))
+                .filter(owner -> !(owner instanceof CronJob))
                 .map(owner -> owner.getMetadata().getResourceVersion());
     }
 
