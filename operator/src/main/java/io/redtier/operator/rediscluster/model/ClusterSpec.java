@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;

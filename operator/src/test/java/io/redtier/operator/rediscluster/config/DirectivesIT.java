@@ -3,8 +3,8 @@ package io.redtier.operator.rediscluster.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.compiler.directives.RefusedDirectives;
-import io.redtier.operator.rediscluster.model.DirectiveNames;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.ServerLine;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import java.util.Map;
 import java.util.Set;

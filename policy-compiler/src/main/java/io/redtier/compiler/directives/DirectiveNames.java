@@ -1,4 +1,4 @@
-package io.redtier.operator.rediscluster.model;
+package io.redtier.compiler.directives;
 
 import java.util.Map;
 import java.util.Set;
