@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import io.redtier.compiler.advice.Report;
 import io.redtier.crds.policy.CacheAdvice;
 import io.redtier.crds.policy.LimitAdvice;
 import io.redtier.crds.policy.RatePrediction;
@@ -36,7 +37,10 @@ public final class AdviceText {
         orEmpty(report.getCaches()).forEach(cache -> addCache(lines, cache));
         orEmpty(report.getLimits()).forEach(limit -> addLimit(lines, limit));
         lines.add("");
-        lines.addAll(changes(orEmpty(report.getChanges())));
+        lines.addAll(
+                orEmpty(report.getChanges()).isEmpty()
+                        ? List.of(withoutChanges(report))
+                        : changes(report.getChanges()));
         return lines.stream().map(SafeText::of).toList();
     }
 
@@ -121,10 +125,28 @@ public final class AdviceText {
         return String.format(Locale.ROOT, "%d (%.1f%%)", part, 100.0 * (double) part / (double) Math.max(1, whole));
     }
 
-    private static List<String> changes(List<RecommendedChange> changes) {
-        if (changes.isEmpty()) {
-            return List.of("No change is recommended.");
+    /** Only a prediction for the current value can confirm that value. */
+    private static String withoutChanges(RecordingStatus report) {
+        List<CacheAdvice> caches = orEmpty(report.getCaches());
+        List<LimitAdvice> limits = orEmpty(report.getLimits());
+        List<String> unknown = Stream.concat(
+                        caches.stream()
+                                .filter(cache -> !Report.canAdvise(cache))
+                                .map(CacheAdvice::getName),
+                        limits.stream()
+                                .filter(limit -> limit.getLowest() == null)
+                                .map(LimitAdvice::getName))
+                .toList();
+        if (unknown.size() == caches.size() + limits.size()) {
+            return "The recording is not sufficient for any advice; see the reasons above.";
         }
+        return unknown.isEmpty()
+                ? "No change is recommended."
+                : "The recording is not sufficient for advice on " + String.join(", ", unknown)
+                        + ". For the other entries, no change is recommended.";
+    }
+
+    private static List<String> changes(List<RecommendedChange> changes) {
         ObjectMapper yaml = new ObjectMapper(YAMLFactory.builder()
                 .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
                 .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)

@@ -2,6 +2,7 @@ package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.compiler.advice.RecordAnnotation;
+import io.redtier.compiler.advice.RecordingLength;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RecordingStatus;
@@ -88,6 +89,13 @@ final class AdviseCommand extends ClusterCommand {
             return ExitCode.OK;
         }
         String request = resumable(policy) ? policy.request() : start(kubectl, terminal, policy);
+        if (!request.equals(policy.request())
+                || policy.answer().map(RecordingStatus::getCompletionTime).isEmpty()) {
+            RecordingLength.warnings(
+                            policy.object().path("spec"),
+                            RecordAnnotation.duration(request).orElseThrow())
+                    .forEach(warning -> terminal.say("warning: " + warning));
+        }
         RecordingStatus status = await(kubectl, terminal, policy, request, any -> true);
         if (status.getCompletionTime() == null) {
             terminal.say("recording until " + status.getEndTime()
@@ -157,6 +165,13 @@ final class AdviseCommand extends ClusterCommand {
     }
 
     private String start(Kubectl kubectl, Terminal terminal, Found policy) {
+        if (policy.kind() == Kind.CachePolicy
+                && policy.object().at("/spec/caches").isEmpty()) {
+            throw new PluginFailure(
+                    ExitCode.NOT_WELL,
+                    "CachePolicy " + policy.name()
+                            + " has no caches, and locks and queues are not recorded; choose a policy with caches or limits");
+        }
         if (policy.kind() == Kind.RateLimitPolicy
                 && !policy.object().at("/spec/mode").asText().equals("Shadow")) {
             terminal.say("note: rejected clients retry, which distorts a recording; consider spec.mode: Shadow");

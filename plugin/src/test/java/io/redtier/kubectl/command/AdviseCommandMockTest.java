@@ -87,4 +87,34 @@ class AdviseCommandMockTest extends CommandFixture {
         assertThat(kubectl.run("advise", "catalog", "--cancel").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(annotations()).doesNotContainKey("redtier.io/record");
     }
+
+    @Test
+    void saysAtTheStartHowLongTheRecordingMustBe() {
+        create((POLICY + REPORT).replace("{ttl: 1m}}", "{ttl: 1h}, fits: {ttl: 200s}, daily: {ttl: 9h}}"));
+
+        assertThat(kubectl.run("advise", "catalog", "--for=10m", "--timeout=1ms")
+                        .err())
+                .contains("too short for the cache products", "--for 3h", "needs 27h, but no recording can exceed 24h")
+                .doesNotContain("fits");
+    }
+
+    @Test
+    void aReportWithoutAPredictionDoesNotConfirmThePolicy() {
+        String unchanged = POLICY + REPORT.replaceAll(".*changes:.*", "");
+        create(unchanged);
+        assertThat(kubectl.run("advise", "catalog").out()).endsWith("No change is recommended.\n");
+
+        report(unchanged.replace("hitRatePercent: 80.1", "unknown: too few events"), CachePolicy.class);
+        assertThat(kubectl.run("advise", "catalog").out())
+                .contains("not sufficient for any advice")
+                .doesNotContain("No change");
+    }
+
+    @Test
+    void doesNotRecordAPolicyWithoutCaches() {
+        create((POLICY + REPORT).replace("caches: {products: {ttl: 1m}}", "queues: {mails: {workers: 1}}"));
+
+        assertThat(kubectl.run("advise", "catalog", "--for=1d").err()).contains("has no caches");
+        assertThat(annotations()).containsEntry("redtier.io/record", "10m/1");
+    }
 }

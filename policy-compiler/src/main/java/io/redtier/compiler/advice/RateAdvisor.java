@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Predicts what other rates would have rejected, for one limit on its own. Pure. */
 final class RateAdvisor {
-    private static final int MIN_WINDOWS_PER_RECORDING = 2;
+    static final int MIN_WINDOWS_PER_RECORDING = 2;
     private static final int MIN_REQUESTS = 100;
     private static final int MIN_SAMPLED_SUBJECTS = 30;
     private static final int SUBJECTS_PER_REJECTED = 1_000;

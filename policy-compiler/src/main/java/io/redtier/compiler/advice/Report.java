@@ -59,6 +59,11 @@ public final class Report {
         return status;
     }
 
+    /** Returns whether a cache has a reliable prediction for its current TTL, which every recommendation needs. */
+    public static boolean canAdvise(CacheAdvice cache) {
+        return TtlAdvisor.confirmed(cache) != null;
+    }
+
     private static List<String> recorded(Map<String, ?> entries) {
         return entries.keySet().stream()
                 .sorted()

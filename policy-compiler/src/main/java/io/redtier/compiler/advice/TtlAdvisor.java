@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class TtlAdvisor {
     /** The first TTL of a recording only fills the replayed cache. */
-    private static final int MIN_TTLS_PER_RECORDING = 3;
+    static final int MIN_TTLS_PER_RECORDING = 3;
 
     private static final int MIN_READS = 200;
     private static final int MIN_SAMPLED_KEYS = 30;
