@@ -3,6 +3,8 @@ package io.redtier.kubectl.command;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,8 +20,8 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
     @Mixin
     private QueueTarget target;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "ID of the job.")
-    private String id;
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "ID", description = "IDs of the jobs.")
+    private List<String> ids = new ArrayList<>();
 
     @Option(names = "--all", description = "Select all jobs that became dead letters before this command.")
     private boolean all;
@@ -35,14 +37,14 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
         this.done = done;
     }
 
-    @Command(name = "retry", description = "Runs one or all dead letters again, from their first attempt.")
+    @Command(name = "retry", description = "Runs dead letters again, from their first attempt.")
     static final class Retry extends DeadLetterChangeCommand {
         Retry() {
             super("retry", "retried");
         }
     }
 
-    @Command(name = "discard", description = "Deletes one or all dead letters, with their payloads.")
+    @Command(name = "discard", description = "Deletes dead letters, with their payloads.")
     static final class Discard extends DeadLetterChangeCommand {
         Discard() {
             super("discard", "discarded");
@@ -51,25 +53,39 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        if (all == (id != null) || (id != null && (id.isEmpty() || id.length() > MAX_ID))) {
+        if (all != ids.isEmpty() || ids.stream().anyMatch(id -> id.isEmpty() || id.length() > MAX_ID)) {
             throw new PluginFailure(
                     ExitCode.USAGE, "pass either the ID of a job, which has 1 to " + MAX_ID + " characters, or --all");
         }
-        target.get(kubectl);
+        String namespace = Kubectl.namespace(target.get(kubectl));
         consent.require(
                 terminal,
-                "Do you want to " + action + (all ? " all dead letters" : " the dead letter " + id) + " of the queue "
-                        + target.queue + "?");
-        long count = target.ask(kubectl, terminal, patience, all ? action + "-all" : action, all ? "" : id)
-                .getProcessed();
-        if (!all && count == 0) {
+                "Do you want to " + action
+                        + (all
+                                ? " all dead letters"
+                                : " the dead letter" + (ids.size() == 1 ? " " : "s ") + String.join(", ", ids))
+                        + " of the queue " + target.queue + "?");
+        long count = all
+                ? target.ask(kubectl, terminal, patience, action + "-all", "").getProcessed()
+                : 0;
+        List<String> unknown = new ArrayList<>();
+        for (String id : ids.stream().distinct().toList()) {
+            if (target.ask(kubectl, terminal, patience, action, id).getProcessed() == 0) {
+                unknown.add(id);
+            } else {
+                count++;
+            }
+        }
+        if (all || count > 0) {
+            terminal.out().println(done + " " + count + (count == 1 ? " dead letter" : " dead letters"));
+        }
+        if (!unknown.isEmpty()) {
             throw new PluginFailure(
                     ExitCode.NOT_FOUND,
-                    "the queue " + target.queue + " had no dead letter '" + id
+                    "the queue " + target.queue + " had no dead letter '" + String.join("', '", unknown)
                             + "' at the time of the request; list them with: kubectl redtier queue dead "
-                            + target.policy + " " + target.queue);
+                            + target.policy + " " + target.queue + " -n " + namespace);
         }
-        terminal.out().println(done + " " + count + (count == 1 ? " dead letter" : " dead letters"));
         return ExitCode.OK;
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.QueueStatus;
 import io.redtier.crds.policy.WriteBehindStatus;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -25,8 +27,15 @@ import picocli.CommandLine.Parameters;
 @Command(name = "status", description = "Shows the jobs of each queue, and pending write-behind changes.")
 final class QueueStatusCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Name of the CachePolicy.")
+    @Parameters(
+            index = "0",
+            paramLabel = "CACHEPOLICY",
+            converter = QueueTarget.PolicyName.class,
+            description = "Name of the CachePolicy.")
     private String name;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "QUEUE", description = "Name of a queue. Default: all.")
+    private String selected;
 
     @Mixin
     private OutputFormat output;
@@ -35,10 +44,15 @@ final class QueueStatusCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        PolicyStatus status = StatusReader.read(kubectl.get(Kind.CachePolicy, name), PolicyStatus.class);
+        JsonNode policy =
+                selected == null ? kubectl.get(Kind.CachePolicy, name) : QueueTarget.get(kubectl, name, selected);
+        PolicyStatus status = StatusReader.read(policy, PolicyStatus.class);
         Result result = new Result(
-                Objects.requireNonNullElse(status.getQueues(), List.of()),
-                Objects.requireNonNullElse(status.getWriteBehind(), List.of()));
+                Stream.ofNullable(status.getQueues())
+                        .flatMap(List::stream)
+                        .filter(queue -> selected == null || selected.equals(queue.getName()))
+                        .toList(),
+                selected != null ? List.of() : Objects.requireNonNullElse(status.getWriteBehind(), List.of()));
         output.print(terminal, result, () -> lines(result, Instant.now()));
         if (result.queues().isEmpty() && result.writeBehind().isEmpty()) {
             terminal.say(

@@ -44,7 +44,7 @@ public record PolicySummary(
 
     private static final List<String> REQUIRED = List.of(Accepted.TYPE.name(), Enforced.TYPE.name());
 
-    /** A cache or a limit. */
+    /** A cache, a limit or a paused queue. */
     public record Entry(String name, String activity) {}
 
     /**
@@ -85,7 +85,7 @@ public record PolicySummary(
                 workloads,
                 status.getGateway(),
                 status.getInstances() == null ? null : status.getInstances().getSummary(),
-                entries(status),
+                Stream.concat(entries(status).stream(), pausedQueues(status)).toList(),
                 Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
                         .filter(condition -> ConditionCatalog.POLICY
                                 .type(condition.getType())
@@ -104,6 +104,13 @@ public record PolicySummary(
                                         limit.getName(),
                                         limit.getAllowed() + " allowed, " + limit.getRejected() + " rejected")))
                 .toList();
+    }
+
+    private static Stream<Entry> pausedQueues(PolicyStatus status) {
+        return Stream.ofNullable(status.getQueues())
+                .flatMap(List::stream)
+                .filter(queue -> Boolean.TRUE.equals(queue.getPaused()))
+                .map(queue -> new Entry(queue.getName(), "the queue is paused"));
     }
 
     /** A cache without reads has no hit rate. */

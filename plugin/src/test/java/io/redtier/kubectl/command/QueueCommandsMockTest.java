@@ -105,4 +105,28 @@ class QueueCommandsMockTest extends CommandFixture {
         assertThat(stored().getSpec().getQueues().get("mails").getPaused()).isTrue();
         assertThat(kubectl.run("queue", "status", "mail").out()).contains("1000", "paused; too old to pause: old-0");
     }
+
+    @Test
+    void showsOneQueueAndItsPause() {
+        reportStatus("{queues: [{name: mails, paused: true}, {name: other}]}");
+
+        assertThat(kubectl.run("queue", "status", "cpol/mail", "mails").out())
+                .contains("mails")
+                .doesNotContain("other");
+        assertThat(kubectl.run("explain", "policy", "mail").out()).contains("mails: the queue is paused");
+    }
+
+    @Test
+    void retriesTheRemainingJobsAfterAnUnknownOne() {
+        CompletableFuture<String> second = answer("processed: 0").thenCompose(first -> {
+            Awaitility.await().atMost(PATIENCE).until(() -> !first.equals(annotation()));
+            return answer("processed: 1");
+        });
+
+        Program.Result result = kubectl.run("queue", "retry", "mail", "mails", "a", "b", "--yes", "--timeout=3m");
+
+        assertThat(result.out()).contains("retried 1 dead letter");
+        assertThat(result.err()).contains("no dead letter 'a'", "queue dead mail mails -n default");
+        assertThat(second.join()).endsWith("/mails/b");
+    }
 }
