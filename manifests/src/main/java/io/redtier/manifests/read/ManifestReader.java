@@ -6,6 +6,7 @@ import io.redtier.manifests.read.Finding.Severity;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.YAMLException;
 
@@ -33,9 +34,13 @@ public final class ManifestReader {
     public static Result read(List<SourceFile> files, String namespace) {
         ManifestReader reader = new ManifestReader(namespace);
         for (SourceFile file : files) {
-            for (Document document : Document.split(text(file.content()))) {
+            String text = text(file.content());
+            // UTF-16 without a byte order mark has a zero byte next to each letter.
+            boolean mentionsRedtier =
+                    text.replace("\0", "").toLowerCase(Locale.ROOT).contains("redtier");
+            for (Document document : Document.split(text)) {
                 if (!reader.expansion.isExceeded()) {
-                    reader.read(file.name(), document);
+                    reader.read(file.name(), document, mentionsRedtier);
                 }
             }
         }
@@ -43,7 +48,7 @@ public final class ManifestReader {
     }
 
     /** Windows PowerShell saves the output of a command as UTF-16. */
-    private static String text(byte[] content) {
+    static String text(byte[] content) {
         int mark = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
         String text = new String(
                 content, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
@@ -52,12 +57,14 @@ public final class ManifestReader {
                 .replaceAll("");
     }
 
-    private void read(String file, Document document) {
+    private void read(String file, Document document, boolean mentionsRedtier) {
         try {
             roots(file, document).forEach(root -> add(file, root.json(), root.lines()));
         } catch (SyntaxException e) {
             SyntaxException cause = SyntaxErrors.rootCause(e, document);
-            findings.add(new Finding(Severity.error, file, cause.line(), null, SYNTAX, cause.getMessage()));
+            // After too large an expansion, the remaining files are not read either.
+            Severity severity = mentionsRedtier || expansion.isExceeded() ? Severity.error : Severity.warning;
+            findings.add(new Finding(severity, file, cause.line(), null, SYNTAX, cause.getMessage()));
         }
     }
 

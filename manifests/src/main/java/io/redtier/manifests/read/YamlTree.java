@@ -18,7 +18,6 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Builds JSON trees with line numbers from SnakeYAML's events, and resolves aliases and merge keys. Not thread-safe. */
 final class YamlTree {
@@ -38,7 +37,7 @@ final class YamlTree {
 
     /** @param warnings takes a message and its line */
     YamlTree(Document document, Expansion expansion, ObjIntConsumer<String> warnings) {
-        this.parser = new ParserImpl(new StreamReader(document.text()), new LoaderOptions());
+        this.parser = new ParserImpl(new TabReader(document.text()), new LoaderOptions());
         this.firstLine = document.firstLine();
         this.expansion = expansion;
         this.warnings = warnings;

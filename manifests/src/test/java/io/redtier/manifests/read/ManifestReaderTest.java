@@ -204,4 +204,63 @@ class ManifestReaderTest {
         assertThatThrownBy(() -> new SourceFiles().add("big", new ByteArrayInputStream(new byte[(16 << 20) + 1])))
                 .hasMessageContaining("more than 16 MiB");
     }
+
+    /** The expected values are the output of kubectl 1.35. An arrow is a tab, and a pilcrow is a line break. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            v:→¶  a: b ; {"a":"b"}
+            v:→a ; "a"
+            v: →a→ ; "a"
+            v: a→b ; "a\\tb"
+            v: a→# c ; "a"
+            v:→# c¶  a: b ; {"a":"b"}
+            v→: a ; "a"
+            "v"→: a ; "a"
+            v: "a→b"→ ; "a\\tb"
+            v: [a,→b]→ ; ["a","b"]
+            v: {a:→b,¶→c: d} ; {"a":"b","c":"d"}
+            v: |→¶  a→¶  →b ; "a\\t\\n\\tb\\n"
+            v: |-→# c¶  a ; "a"
+            v: &x→a ; "a"
+            v: [&x a, *x→] ; ["a","a"]
+            v: !!str→1 ; "1"
+            v:¶-→a ; error
+            v:¶- →a ; error
+            v:¶-→¶  a: b ; error
+            v:¶- a:→b ; [{"a":"b"}]
+            v: a¶ →¶w: b ; "a"
+            v: "a"¶→¶w: b ; error
+            v: "a"¶  →¶w: b ; error
+            v:¶→# c¶  a: b ; error
+            v: a¶  →# c¶w: b ; "a"
+            v:¶→a: b ; error
+            v:¶  →a: b ; error
+            v: a¶→¶w: b ; error
+            v: a¶→b ; error
+            v: a¶ →b ; "a b"
+            v: "a¶→b" ; "a b"
+            v: "a\\→b" ; "a\\tb"
+            v: a¶...→ ; "a"
+            v: a→¶  b ; "a b"
+            v: |¶  a¶→¶w: b ; error
+            v: [😀,→b] ; ["😀","b"]
+            """)
+    void readsTabsAsKubectlDoes(String written, String expected) {
+        ManifestReader.Result result =
+                read("---\t\nkind: A\n" + written.replace('→', '\t').replace('¶', '\n') + "\n");
+
+        assertThat(
+                        result.findings().isEmpty()
+                                ? result.manifests().get(0).json().get("v").toString()
+                                : "error")
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void anUnreadableFileIsAnErrorOnlyIfItMentionsRedtier() {
+        assertThat(read("\0GITCRYPT\0").findings()).map(Finding::severity).containsExactly(Severity.warning);
+        assertThat(read(YAML.getBytes(UTF_16LE)).findings())
+                .map(Finding::severity)
+                .containsExactly(Severity.error);
+    }
 }
