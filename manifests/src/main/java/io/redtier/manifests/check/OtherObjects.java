@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.compiler.injection.InjectionRules;
 import io.redtier.compiler.routes.Route;
 import io.redtier.compiler.routes.RouteReader;
 import io.redtier.compiler.rules.AllowedListeners;
@@ -18,14 +19,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/** The workloads, namespaces, routes and Secrets of the files. They are not validated. Immutable. */
+/** The workloads, Services, namespaces, routes and Secrets of the files. They are not validated. Immutable. */
 final class OtherObjects {
 
     static final String NAME_LABEL = "kubernetes.io/metadata.name";
-
-    private static final Set<String> WITH_SIDECAR = Set.of("true", "required");
 
     private record Key(String group, String kind, String namespace, String name) {}
 
@@ -46,18 +45,30 @@ final class OtherObjects {
                 .map(Manifest::json);
     }
 
-    /** Returns whether the files have this workload of the group {@code apps}. */
+    /** Returns whether the files have this workload. */
     boolean has(Workload workload) {
-        return find("apps", workload.kind(), workload.namespace(), workload.name())
-                .isPresent();
+        return Stream.of("apps", "batch")
+                .anyMatch(group -> find(group, workload.kind(), workload.namespace(), workload.name())
+                        .isPresent());
+    }
+
+    List<Manifest> all() {
+        return List.copyOf(objects.values());
+    }
+
+    List<Manifest> services(String namespace) {
+        return objects.values().stream()
+                .filter(object -> object.group().isEmpty()
+                        && object.kind().equals("Service")
+                        && object.namespace().equals(namespace))
+                .toList();
     }
 
     boolean asksForSidecar(Workload workload) {
         return objects.values().stream()
                 .filter(object -> workload.equals(new Workload(object.namespace(), object.kind(), object.name())))
-                .anyMatch(object -> WITH_SIDECAR.contains(object.json()
-                        .at("/spec/template/metadata/labels/redtier.io~1inject")
-                        .asText()));
+                .anyMatch(object -> InjectionRules.asksForSidecar(
+                        PodTemplate.of(object).label().asText()));
     }
 
     boolean hasNamespace(String name) {

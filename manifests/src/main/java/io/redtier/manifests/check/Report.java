@@ -3,6 +3,7 @@ package io.redtier.manifests.check;
 import io.redtier.manifests.read.Finding;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a check. Immutable.
@@ -23,7 +24,13 @@ public record Report(List<Finding> findings, List<PolicyDocument> documents, int
             "conflicts with policies outside these files, and which of two conflicting policies is older",
             "the cluster's CRD version, permissions, quotas and admission policies",
             "what the operator checks while it runs Redis and the sidecar, such as Secrets, certificates, volumes,"
-                    + " schedules, pod templates and pod annotations");
+                    + " schedules, spec.podTemplate, and whether Redis knows a directive",
+            "Services and workloads outside these files, and what other webhooks add to pods");
+
+    /** Returns this report with further findings at its end. */
+    public Report with(List<Finding> more) {
+        return new Report(Stream.concat(findings.stream(), more.stream()).toList(), documents, resources, skipped);
+    }
 
     public long count(Finding.Severity severity) {
         return findings.stream()

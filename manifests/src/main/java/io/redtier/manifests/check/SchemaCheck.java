@@ -132,6 +132,8 @@ final class SchemaCheck {
             remedy = "it has a no-break space, so indent it with normal spaces";
         } else if (field.name().contains(":")) {
             remedy = "add a space after the colon";
+        } else if (field.path().equals(field.name())) {
+            remedy = Spelling.remedy(field.name(), List.of("apiVersion", "kind", "metadata", "spec"));
         } else {
             remedy = field.known().isEmpty() ? "remove it" : Spelling.remedy(field.name(), field.known());
         }
@@ -153,6 +155,12 @@ final class SchemaCheck {
     private static String hint(Cause cause) {
         if (cause.message().matches("(?s)(Invalid|Unsupported) value: \"[^\"]*\\{\\{.*")) {
             return "; " + SyntaxErrors.TEMPLATE;
+        }
+        if (cause.message().matches("(?s)(Invalid|Unsupported) value: \"[^\"]*\\$\\{.*")) {
+            return "; substitute the variable first, as in: flux envsubst < FILE | kubectl redtier check -f -";
+        }
+        if (cause.message().equals("Required value") && cause.field().matches("spec\\.(clusterRef|mode|targetRefs)")) {
+            return "; if this is a patch, render it first, as in: kubectl kustomize DIR | kubectl redtier check -f -";
         }
         if (cause.message().endsWith("must be of type string: \"boolean\"")) {
             return "; quote the value, because YAML also reads yes, no, on and off as Booleans";

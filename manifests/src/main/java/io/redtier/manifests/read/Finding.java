@@ -25,6 +25,11 @@ public record Finding(Severity severity, String file, int line, String object, S
         return severity == Severity.error;
     }
 
+    /** Returns an error as a warning, and any other finding unchanged. */
+    public Finding atMostWarning() {
+        return isError() ? new Finding(Severity.warning, file, line, object, reason, message) : this;
+    }
+
     /** Returns the finding in the format of compilers, which editors and CI systems link to the file. */
     public String text() {
         return file + (line > 0 ? ":" + line : "") + ": " + severity + ": " + (object == null ? "" : object + ": ")

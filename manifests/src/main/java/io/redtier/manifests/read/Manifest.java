@@ -45,6 +45,10 @@ public final class Manifest {
         return given.isEmpty() ? defaultNamespace : given;
     }
 
+    public String file() {
+        return file;
+    }
+
     /** Returns {@code file:line} of the object's start. */
     public String place() {
         return file + ":" + lines.line();

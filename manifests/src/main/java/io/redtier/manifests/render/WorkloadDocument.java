@@ -83,7 +83,7 @@ public final class WorkloadDocument {
      * @throws IllegalArgumentException with all errors, each with file and line
      */
     public static byte[] compile(Map<String, byte[]> files, String namespace, String workload) {
-        Report report = ManifestCheck.of(
+        Report report = ManifestCheck.forDocuments(
                 files.entrySet().stream()
                         .map(file -> new SourceFile(file.getKey(), file.getValue()))
                         .toList(),

@@ -46,7 +46,10 @@ class ManifestCheckTest {
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: catalog}
-            spec: {template: {metadata: {labels: {redtier.io/inject: "true"}}}}
+            spec:
+              template:
+                metadata: {labels: {redtier.io/inject: "true"}}
+                spec: {containers: [{name: app, ports: [{name: http, containerPort: 8080}]}]}
             ---
             """;
     private static final String LIMITS = """
@@ -250,5 +253,37 @@ class ManifestCheckTest {
                 .singleElement()
                 .asString()
                 .contains("opt-in label");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            slave-serve-stale-data: "yes"           | 1 | deprecated name
+            notify-keyspace-events: "a\\nb"         | 1 | remove line breaks
+            min-slaves-to-write: "1"                | 1 | would reject all writes
+            bind: a, port: "1", daemonize: "no"     | 3 | spec.config.daemonize is rejected
+            """)
+    void namesEachHarmfulDirectiveOnce(String config, int count, String message) {
+        assertThat(check(REDIS.replace("mode:", "config: {" + config + "}, mode:"), true)
+                        .findings())
+                .map(Finding::message)
+                .hasSize(count)
+                .anyMatch(text -> text.contains(message));
+    }
+
+    @Test
+    void aDuplicateInTheSameFileHidesNoError() {
+        assertThat(found(REDIS.replace("noeviction", "allkeys-lru") + CACHES + REDIS, Severity.error))
+                .singleElement()
+                .asString()
+                .contains("allkeys-lru");
+    }
+
+    @Test
+    void explainsPatchesVariablesAndMisspelledMetadata() {
+        assertThat(found(CACHES.replace("  clusterRef: {name: shop}\n", ""), Severity.error))
+                .anyMatch(text -> text.contains("kubectl kustomize"));
+        assertThat(found(CACHES.replace("1h", "${TTL}"), Severity.error)).anyMatch(text -> text.contains("envsubst"));
+        assertThat(found(CACHES.replace("metadata", "metdata"), Severity.error))
+                .anyMatch(text -> text.contains("did you mean metadata?"));
     }
 }

@@ -31,7 +31,7 @@ class OfflineSchemaIT {
 
     private static final String NAMESPACE = "offline-schema";
     private static final Set<String> OF_THE_OPERATOR =
-            Set.of("Invalid", "Conflicted", "NotAllowed", "UnsafeEviction", "TargetNotFound");
+            Set.of("Invalid", "Conflicted", "NotAllowed", "UnsafeEviction", "TargetNotFound", "Refused");
     private static final List<String> SPELLINGS = List.of(
             "caches: {a: {ttl: 1h}, a: {ttl: 1}}",
             "caches: {a: {ttl: 1}, a: {ttl: 1h}}",
