@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,11 +20,21 @@ public final class SourceFiles {
 
     public static final int MAX_BYTES = 16 << 20;
 
-    private static final Pattern MANIFEST = Pattern.compile("(?is).*\\.(json|ya?ml)");
+    static final Pattern MANIFEST = Pattern.compile("(?is).*\\.(json|ya?ml)");
 
     private final List<SourceFile> files = new ArrayList<>();
     private final Set<Path> seen = new HashSet<>();
+    private final Predicate<Path> excluded;
     private int bytes;
+
+    public SourceFiles() {
+        this(path -> false);
+    }
+
+    /** @param excluded selects the files and directories to leave out */
+    public SourceFiles(Predicate<Path> excluded) {
+        this.excluded = excluded;
+    }
 
     /**
      * Adds a file, or the YAML and JSON files of a directory in the order of their names. Skips a directory's hidden
@@ -33,7 +44,7 @@ public final class SourceFiles {
      */
     public SourceFiles add(Path path, boolean recursive) throws IOException {
         try {
-            if (!seen.add(path.toAbsolutePath().normalize())) {
+            if (excluded.test(path) || !seen.add(path.toAbsolutePath().normalize())) {
                 return this;
             }
             if (Files.isDirectory(path)) {
@@ -55,7 +66,7 @@ public final class SourceFiles {
         bytes += read.length;
         if (bytes > MAX_BYTES) {
             throw new IOException("with " + name + ", the files have more than " + (MAX_BYTES >> 20)
-                    + " MiB; leave out files without Redtier's resources");
+                    + " MiB; leave out files without Redtier's resources, for example with --exclude");
         }
         files.add(new SourceFile(name, read));
         return this;

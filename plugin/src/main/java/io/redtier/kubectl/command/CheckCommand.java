@@ -34,6 +34,9 @@ final class CheckCommand implements Callable<Integer> {
             description = ManifestFiles.RECURSIVE)
     private boolean recursive;
 
+    @Option(names = "--exclude", paramLabel = "GLOB", description = ManifestFiles.EXCLUDE)
+    private List<String> excludes = new ArrayList<>();
+
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
@@ -68,8 +71,8 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = RedtierCommand.terminal(spec);
-        Report report = ManifestFiles.check(
-                new ManifestFiles(files, recursive).read(terminal), new CheckOptions(namespace, complete));
+        Report report =
+                new ManifestFiles(files, recursive, excludes).checkAll(terminal, new CheckOptions(namespace, complete));
         Result result = new Result(
                 report.resources(),
                 report.skipped(),

@@ -15,12 +15,18 @@ import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Stack;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Explains what becomes of a request. */
@@ -68,8 +74,9 @@ final class ExplainRequestCommand extends ClusterCommand {
     @Option(
             names = {"-f", "--filename"},
             paramLabel = "FILE",
+            parameterConsumer = FileNames.class,
             description =
-                    "Take the policies from this file or directory of manifests, or - for the standard input, and not from a cluster. Repeat the option for several files.")
+                    "Take the policies from these files or directories of manifests, or - for the standard input, and not from a cluster.")
     private List<String> files = new ArrayList<>();
 
     @Option(
@@ -77,8 +84,33 @@ final class ExplainRequestCommand extends ClusterCommand {
             description = ManifestFiles.RECURSIVE)
     private boolean recursive;
 
+    @Option(names = "--exclude", paramLabel = "GLOB", description = ManifestFiles.EXCLUDE)
+    private List<String> excludes = new ArrayList<>();
+
     @Mixin
     private OutputFormat output;
+
+    /** Takes the arguments after {@code -f} up to the next option, or up to the request's method or path. */
+    static final class FileNames implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli passes a Stack
+        public void consumeParameters(Stack<String> rest, ArgSpec option, CommandSpec command) {
+            if (rest.isEmpty()) {
+                throw new ParameterException(command.commandLine(), "-f needs a file or a directory");
+            }
+            ExplainRequestCommand request = (ExplainRequestCommand) command.userObject();
+            do {
+                request.files.add(rest.pop());
+            } while (!rest.isEmpty() && request.isFile(rest.peek()));
+        }
+    }
+
+    private boolean isFile(String argument) {
+        if (argument.startsWith("-")) {
+            return argument.equals(ManifestFiles.STANDARD_INPUT);
+        }
+        return method == null ? !argument.matches("[A-Z-]+") && new File(argument).exists() : path != null;
+    }
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
@@ -109,7 +141,7 @@ final class ExplainRequestCommand extends ClusterCommand {
     private List<PolicyDocument> fromFiles(Terminal terminal) {
         String namespace = givenNamespace();
         Report report = ManifestFiles.check(
-                new ManifestFiles(files, recursive).read(terminal),
+                new ManifestFiles(files, recursive, excludes).read(terminal),
                 namespace == null ? CheckOptions.DEFAULT : new CheckOptions(namespace, false));
         ManifestFiles.sayProblems(report, terminal);
         if (report.hasErrors()) {

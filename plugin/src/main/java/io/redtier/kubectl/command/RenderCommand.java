@@ -14,6 +14,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,6 +44,9 @@ final class RenderCommand implements Callable<Integer> {
             names = {"-R", "--recursive"},
             description = ManifestFiles.RECURSIVE)
     private boolean recursive;
+
+    @Option(names = "--exclude", paramLabel = "GLOB", description = ManifestFiles.EXCLUDE)
+    private List<String> excludes = new ArrayList<>();
 
     @Option(
             names = {"-n", "--namespace"},
@@ -96,7 +100,7 @@ final class RenderCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new PluginFailure(ExitCode.USAGE, "--redis: " + e.getMessage());
         }
-        ManifestFiles files = new ManifestFiles(names, recursive);
+        ManifestFiles files = new ManifestFiles(names, recursive, excludes);
         if (watch && names.stream().anyMatch(RenderCommand::isStream)) {
             throw new PluginFailure(ExitCode.USAGE, "--watch cannot read a pipe again; save the manifests in a file");
         }

@@ -184,4 +184,34 @@ class OfflineCommandsTest {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(assertion);
     }
+
+    @Test
+    void neitherASubdirectoryNorADuplicateHidesAnError() throws IOException {
+        Path production = Files.createDirectory(directory.resolve("production")).resolve("shop.yaml");
+        String evicting = Files.readString(EXAMPLE).replace("noeviction", "allkeys-lru");
+        Files.writeString(production, evicting);
+        Files.createSymbolicLink(directory.resolve("loop"), directory);
+        manifests = directory;
+
+        assertThat(check().out()).contains(production + ": error", "add -R", "1 error,");
+        assertThat(check("-R").out()).contains(production + ":28: error", "1 error,");
+        assertThat(program.runAlone(render("local", "-R")).exitCode()).isZero();
+        assertThat(check("--exclude", "production/").exitCode()).isZero();
+
+        // The lock of the other environment does not use this RedisCluster.
+        Files.writeString(production, evicting.substring(0, evicting.indexOf("\n---")));
+        assertThat(check("-R").out()).contains("4 resources", " 0 errors");
+    }
+
+    @Test
+    void explainRequestTakesSeveralFilesBeforeOrAfterTheRequest() throws IOException {
+        String empty = Files.createFile(directory.resolve("empty.yaml")).toString();
+
+        assertThat(program.runAlone("explain", "request", "-f", empty, manifests.toString(), "GET", "/")
+                        .out())
+                .contains("shop/catalog");
+        assertThat(program.runAlone("explain", "request", "GET", "/", "-f", empty, manifests.toString())
+                        .out())
+                .contains("shop/catalog");
+    }
 }
