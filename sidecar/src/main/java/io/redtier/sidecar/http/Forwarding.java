@@ -5,6 +5,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.util.List;
 
 /** Forwards headers as every proxy must: {@code X-Forwarded-For}, hop-by-hop headers and {@code Expect}. */
 public final class Forwarding {
@@ -28,10 +29,23 @@ public final class Forwarding {
         headers.remove(HttpHeaders.EXPECT);
         // An app that echoes headers must not reveal an unused ticket.
         headers.remove(TICKET);
-        headers.add(FORWARDED_FOR, request.remoteAddress().hostAddress());
+        String peer = request.remoteAddress().hostAddress();
+        headers.set(
+                FORWARDED_FOR, headers.contains(FORWARDED_FOR) ? joined(headers.getAll(FORWARDED_FOR), peer) : peer);
         if (!headers.contains(FORWARDED_PROTO)) {
             headers.add(FORWARDED_PROTO, request.isSSL() ? "https" : "http");
         }
+    }
+
+    /** Many servers read only one line of the header. */
+    private static String joined(List<String> lines, String peer) {
+        StringBuilder all = new StringBuilder();
+        for (String line : lines) {
+            if (!line.isBlank()) {
+                all.append(line).append(", ");
+            }
+        }
+        return all.append(peer).toString();
     }
 
     /** Removes hop-by-hop headers (RFC 9110, section 7.6.1). */
