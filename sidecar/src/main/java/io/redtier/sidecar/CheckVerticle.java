@@ -5,6 +5,7 @@ import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.check.HttpCheck;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.redtier.sidecar.envoy.RateLimitCalls;
+import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.http.ResponseListener;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadShedding;
@@ -65,8 +66,8 @@ final class CheckVerticle extends AbstractVerticle {
                 new RateLimitCalls(checker, statistics, spans));
         // Vert.x would share one server between equal ports, and takes a negative port for a distinct free one.
         Future.all(
-                        http.listen(config.httpPort() == 0 ? -1 : config.httpPort(), config.listenHost()),
-                        grpc.listen(config.grpcPort() == 0 ? -2 : config.grpcPort(), config.listenHost()))
+                        Listeners.listen(http, config.httpPort() == 0 ? -1 : config.httpPort(), config.listenHost()),
+                        Listeners.listen(grpc, config.grpcPort() == 0 ? -2 : config.grpcPort(), config.listenHost()))
                 .<Void>mapEmpty()
                 .onComplete(started);
     }

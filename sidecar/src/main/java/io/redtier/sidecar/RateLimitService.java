@@ -12,6 +12,7 @@ import io.redtier.sidecar.check.CheckBudget;
 import io.redtier.sidecar.check.Checker;
 import io.redtier.sidecar.check.Probes;
 import io.redtier.sidecar.config.ServiceConfig;
+import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
@@ -99,15 +100,17 @@ public final class RateLimitService implements AutoCloseable {
                 },
                 new DeploymentOptions().setInstances(EventLoops.count())));
         // The service has no preStop hook, so a token that nobody knows keeps other pods from draining it.
-        management = EventLoops.await(vertx.createHttpServer()
-                .requestHandler(new Management(
-                        redtier,
-                        meters,
-                        inFlight,
-                        this::isReady,
-                        () -> ending,
-                        UUID.randomUUID().toString()))
-                .listen(config.managementPort(), config.listenHost()));
+        management = EventLoops.await(Listeners.listen(
+                vertx.createHttpServer()
+                        .requestHandler(new Management(
+                                redtier,
+                                meters,
+                                inFlight,
+                                this::isReady,
+                                () -> ending,
+                                UUID.randomUUID().toString())),
+                config.managementPort(),
+                config.listenHost()));
         LOG.info(
                 "listening on {}: HTTP checks on port {}, gRPC on port {}, health and metrics on port {}",
                 config.listenHost(),

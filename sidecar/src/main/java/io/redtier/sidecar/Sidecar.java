@@ -12,6 +12,7 @@ import io.redtier.sidecar.cache.CacheRules;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsMemory;
+import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.proxy.ConnectionReuse;
 import io.redtier.sidecar.proxy.InFlightRequests;
@@ -125,11 +126,18 @@ public final class Sidecar implements AutoCloseable {
         if (config.hasProxy()) {
             startProxy(eventLoops);
         }
-        management = EventLoops.await(vertx.createHttpServer()
-                .requestHandler(
-                        new Management(redtier, meters, inFlightRequests, () -> true, () -> ending, config.quietToken())
-                                .draining(localApi == null ? Management.Work.NONE : localApi))
-                .listen(config.managementPort(), config.listenHost()));
+        management = EventLoops.await(Listeners.listen(
+                vertx.createHttpServer()
+                        .requestHandler(new Management(
+                                        redtier,
+                                        meters,
+                                        inFlightRequests,
+                                        () -> true,
+                                        () -> ending,
+                                        config.quietToken())
+                                .draining(localApi == null ? Management.Work.NONE : localApi)),
+                config.managementPort(),
+                config.listenHost()));
         if (!config.hasProxy()) {
             LOG.info("running without a proxy; health and metrics on port {}", managementPort());
             return;

@@ -9,6 +9,7 @@ import io.netty.util.AttributeKey;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.delivery.Deliveries;
+import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.AbstractVerticle;
@@ -90,7 +91,7 @@ public final class ApiVerticle extends AbstractVerticle {
                 .connectionHandler(this::accept)
                 .invalidRequestHandler(this::rejectMalformed)
                 .requestHandler(this::handle);
-        server.listen(config.port(), config.host()).<Void>mapEmpty().onComplete(started);
+        Listeners.listen(server, config.port(), config.host()).<Void>mapEmpty().onComplete(started);
     }
 
     private void addRoutes() {

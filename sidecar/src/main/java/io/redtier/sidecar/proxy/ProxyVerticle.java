@@ -8,6 +8,7 @@ import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.cors.CorsMemory;
 import io.redtier.sidecar.delivery.DeliveryPath;
 import io.redtier.sidecar.http.BatchedHandler;
+import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
 import io.redtier.sidecar.ratelimit.RateLimitHandler;
@@ -93,17 +94,17 @@ public final class ProxyVerticle extends AbstractVerticle {
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)
                 .setReuseAddress(true));
-        idleConnections
-                .watch(
-                        vertx,
-                        server,
-                        shedding::accept,
-                        shedding.admitting(
-                                inFlightRequests.counting(
-                                        DeliveryPath.hiding(config.api(), spans.starting(chain(admitted, refunds))),
-                                        spans.ending(admitted)),
-                                refunds::rejected))
-                .listen(config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
+        HttpServer watched = idleConnections.watch(
+                vertx,
+                server,
+                shedding::accept,
+                shedding.admitting(
+                        inFlightRequests.counting(
+                                DeliveryPath.hiding(config.api(), spans.starting(chain(admitted, refunds))),
+                                spans.ending(admitted)),
+                        refunds::rejected));
+        Listeners.listen(
+                        watched, config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
                 .<Void>map(listening -> {
                     AcceptedConnections.filter(listening, shedding::tryOpen);
                     return null;
