@@ -547,6 +547,8 @@ spec:
                       properties:
                         authenticated:
                           type: boolean
+                        byNameOnly:
+                          type: boolean
                         claims:
                           items:
                             properties:
@@ -614,6 +616,16 @@ spec:
                           maxItems: 64
                           minItems: 1
                           type: array
+                        notPaths:
+                          items:
+                            maxLength: 256
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-validations:
+                          - message: paths must start with /, for example "/static/**"
+                            rule: self.all(p, p.startsWith('/'))
                         paths:
                           items:
                             maxLength: 256
@@ -627,7 +639,23 @@ spec:
                               + ' does not start with /; use an absolute path, such
                               as /api/**'
                             rule: self.all(p, p.startsWith('/'))
+                        statuses:
+                          items:
+                            maximum: 599.0
+                            minimum: 200.0
+                            type: integer
+                          maxItems: 32
+                          minItems: 1
+                          type: array
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .byNameOnly
+                        message: a check by name has no request or response to match;
+                          remove byNameOnly or the other fields of when
+                        rule: '!has(self.byNameOnly) || !self.byNameOnly || !(has(self.paths)
+                          || has(self.notPaths) || has(self.methods) || has(self.headers)
+                          || has(self.clientCidrs) || has(self.notClientCidrs) ||
+                          has(self.claims) || has(self.authenticated) || has(self.statuses))'
                   required:
                   - algorithm
                   - key
@@ -713,6 +741,16 @@ spec:
                     message: reservation cannot be combined with responseCost; remove
                       one of them
                     rule: '!has(self.reservation) || !has(self.responseCost)'
+                  - fieldPath: .when.statuses
+                    message: 'Concurrency and queues cannot refund a request; remove
+                      statuses, or set algorithm: SlidingWindowLog'
+                    rule: '!has(self.when) || !has(self.when.statuses) || (self.algorithm
+                      != ''Concurrency'' && !has(self.rate.queueSize))'
+                  - fieldPath: .when.statuses
+                    message: statuses cannot be combined with reservation or responseCost;
+                      remove one of them
+                    rule: '!has(self.when) || !has(self.when.statuses) || !(has(self.reservation)
+                      || has(self.responseCost))'
                 maxProperties: 64
                 minProperties: 1
                 type: object
@@ -2121,6 +2159,11 @@ spec:
                             valid token, or to false to count only requests without
                             one. Requires spec.jwt. Default: both are counted.'
                           type: boolean
+                        byNameOnly:
+                          description: 'Set to true if the limit applies only where
+                            the app checks it by name, and to no HTTP request. Default:
+                            false.'
+                          type: boolean
                         claims:
                           description: 'Claims that the request''s verified token
                             must have. Requires spec.jwt. Default: any claims.'
@@ -2208,6 +2251,20 @@ spec:
                           maxItems: 64
                           minItems: 1
                           type: array
+                        notPaths:
+                          description: 'Path patterns that are exempt from the limit,
+                            for example "/static/**". They are case-sensitive. A path
+                            that servers read in different ways is exempt only if
+                            every reading matches. Default: none.'
+                          items:
+                            maxLength: 256
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-validations:
+                          - message: paths must start with /, for example "/static/**"
+                            rule: self.all(p, p.startsWith('/'))
                         paths:
                           description: 'Path patterns, for example "/api/**". * matches
                             any text within a segment, and ** matches any number of
@@ -2224,7 +2281,28 @@ spec:
                               + ' does not start with /; use an absolute path, such
                               as /api/**'
                             rule: self.all(p, p.startsWith('/'))
+                        statuses:
+                          description: 'Response statuses that count, for example
+                            [401, 403] for failed logins. Each request is counted
+                            when it arrives, and refunded if its response has another
+                            status. The policy must target a workload. Default: every
+                            status.'
+                          items:
+                            maximum: 599.0
+                            minimum: 200.0
+                            type: integer
+                          maxItems: 32
+                          minItems: 1
+                          type: array
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .byNameOnly
+                        message: a check by name has no request or response to match;
+                          remove byNameOnly or the other fields of when
+                        rule: '!has(self.byNameOnly) || !self.byNameOnly || !(has(self.paths)
+                          || has(self.notPaths) || has(self.methods) || has(self.headers)
+                          || has(self.clientCidrs) || has(self.notClientCidrs) ||
+                          has(self.claims) || has(self.authenticated) || has(self.statuses))'
                   required:
                   - algorithm
                   - key
@@ -2310,6 +2388,16 @@ spec:
                     message: reservation cannot be combined with responseCost; remove
                       one of them
                     rule: '!has(self.reservation) || !has(self.responseCost)'
+                  - fieldPath: .when.statuses
+                    message: 'Concurrency and queues cannot refund a request; remove
+                      statuses, or set algorithm: SlidingWindowLog'
+                    rule: '!has(self.when) || !has(self.when.statuses) || (self.algorithm
+                      != ''Concurrency'' && !has(self.rate.queueSize))'
+                  - fieldPath: .when.statuses
+                    message: statuses cannot be combined with reservation or responseCost;
+                      remove one of them
+                    rule: '!has(self.when) || !has(self.when.statuses) || !(has(self.reservation)
+                      || has(self.responseCost))'
                 description: Limits by name.
                 maxProperties: 64
                 minProperties: 1

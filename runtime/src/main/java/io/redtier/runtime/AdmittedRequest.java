@@ -15,9 +15,15 @@ public interface AdmittedRequest {
     void report(String header, String value);
 
     /**
+     * Refunds the request to each limit whose {@code when.statuses} lacks the status of the response. Only the first call
+     * has an effect, also after {@link #finish}. Without a call, the request stays counted.
+     */
+    default void responded(int status) {}
+
+    /**
      * Releases the permits. May be called more than once.
      *
-     * @return completes when Redis has the release and the costs reported so far, or is unavailable; never fails
+     * @return completes when Redis has the release, the refunds and the costs reported so far, or is unavailable; never fails
      */
     CompletionStage<Void> finish();
 }

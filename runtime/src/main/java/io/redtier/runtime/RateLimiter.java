@@ -170,7 +170,7 @@ public interface RateLimiter {
         throw new UnsupportedOperationException("this rate limiter does not charge costs");
     }
 
-    /** Starts to follow an HTTP request. The result is empty if the decision needs neither a release nor a cost. */
+    /** Starts to follow an HTTP request. The result is empty if the decision needs no release, cost or status. */
     default Optional<AdmittedRequest> track(Decision decision) {
         return Optional.empty();
     }

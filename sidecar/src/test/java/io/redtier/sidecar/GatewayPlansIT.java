@@ -54,6 +54,10 @@ class GatewayPlansIT {
                 .route("/header", "header")
                 .settings("header", "{'trustedProxies':['10.0.0.0/8']}")
                 .limit("header", "per-ip", "{'plans':{'from':'Header','name':'X-Plan'," + rates + "}}")
+                .route("/site", "site")
+                .limit("site", "pages", "{'when':{'notPaths':['/site/static/**']}}")
+                .limit("site", "exports", "{'when':{'byNameOnly':true}}")
+                .limit("site", "logins", "{'when':{'statuses':[401]}}")
                 .route("/busy", "busy")
                 .limit("busy", "per-user", "{" + bySub + RESERVING + "," + TokenPolicies.jwt(issuer, "Anonymous") + "}")
                 .route("/shared", "shared")
@@ -218,5 +222,12 @@ class GatewayPlansIT {
                 .header(AUTHORIZATION, token)
                 .header("Redtier-Counted", ticket)
                 .build();
+    }
+
+    @Test
+    void skipsExcludedPathsAndTheLimitsThatOnlyWorkloadsApply() {
+        assertThat(allowed(() -> world.check("192.0.2.77", "/site/static/a"))).isEqualTo(7);
+        assertThat(allowed(() -> world.check("192.0.2.77", "/site/a/../static/a")))
+                .isEqualTo(2);
     }
 }

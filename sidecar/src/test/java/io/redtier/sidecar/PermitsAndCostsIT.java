@@ -40,6 +40,8 @@ class PermitsAndCostsIT {
             {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "hello"},
              "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:1"]}},
              "limits": {
+               "logins": {PLACE, "keyPrefix": "rl:logins:", "algorithm": "SlidingWindowLog", "rate": {"limit": 2, "window": "1h"},
+                          "when": {"paths": ["/login/*"], "statuses": [401]}},
                "running": {PLACE, "keyPrefix": "rl:running:", "algorithm": "Concurrency", "rate": {"limit": 1}, "lease": "1h"},
                "tokens": {PLACE, "keyPrefix": "rl:tokens:", "algorithm": "FixedWindow", "rate": {"limit": 100, "window": "1h"},
                           "responseCost": {"header": "X-Cost"},
@@ -281,5 +283,39 @@ class PermitsAndCostsIT {
         }
         assertThat(get("/ok?user=ida", "X-Plan: pro", "X-Forwarded-For: " + PROXY))
                 .contains("\"tokens\";q=100;", "\"tokens\";r=98;");
+    }
+
+    @Test
+    void onlyFailedAndAbandonedLoginsStayCounted() throws Exception {
+        world.origin.answer("/login/right");
+        world.origin.answer(
+                "/login/wrong", request -> request.response().setStatusCode(401).end());
+        for (int i = 0; i < 4; i++) {
+            assertThat(get("/login/right?user=lea")).startsWith("HTTP/1.1 200");
+        }
+        BlockingQueue<HttpServerRequest> requests = unanswered("/login/slow");
+        RawClient client = open("/login/slow?user=lea", "");
+        assertThat(requests.poll(1, TimeUnit.MINUTES)).isNotNull();
+        client.close();
+        awaitPermit("lea");
+        assertThat(get("/login/wrong?user=lea")).startsWith("HTTP/1.1 401");
+        assertThat(get("/login/right?user=lea")).startsWith("HTTP/1.1 429").contains("\"limit\":\"logins\"");
+    }
+
+    @Test
+    void aResponseOfTheSidecarItselfIsRefunded() {
+        world.origin.answer("/login/crash", request -> request.connection().close());
+        for (int i = 0; i < 3; i++) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> get("/login/crash?user=leo").startsWith("HTTP/1.1 502"));
+        }
+    }
+
+    @Test
+    void theAppGetsOneForwardedForLine() throws IOException {
+        world.origin.answer("/who", request -> request.response()
+                .end(String.join("|", request.headers().getAll("X-Forwarded-For"))));
+        assertThat(get("/who?user=max", "X-Forwarded-For: 192.0.2.1", "X-Forwarded-For: 192.0.2.2"))
+                .endsWith("\n192.0.2.1, 192.0.2.2, 127.0.0.1");
     }
 }

@@ -84,6 +84,15 @@ import lombok.Data;
         value = "!has(self.reservation) || !has(self.responseCost)",
         message = "reservation cannot be combined with responseCost; remove one of them",
         fieldPath = ".reservation")
+@ValidationRule(
+        value =
+                "!has(self.when) || !has(self.when.statuses) || (self.algorithm != 'Concurrency' && !has(self.rate.queueSize))",
+        message = "Concurrency and queues cannot refund a request; remove statuses, or set algorithm: SlidingWindowLog",
+        fieldPath = ".when.statuses")
+@ValidationRule(
+        value = "!has(self.when) || !has(self.when.statuses) || !(has(self.reservation) || has(self.responseCost))",
+        message = "statuses cannot be combined with reservation or responseCost; remove one of them",
+        fieldPath = ".when.statuses")
 @Data
 public class LimitSpec {
 

@@ -2,6 +2,8 @@ package io.redtier.crds.policy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
@@ -9,6 +11,12 @@ import lombok.Data;
 
 /** Which requests a limit counts. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value = "!has(self.byNameOnly) || !self.byNameOnly || !(has(self.paths) || has(self.notPaths)"
+                + " || has(self.methods) || has(self.headers) || has(self.clientCidrs) || has(self.notClientCidrs)"
+                + " || has(self.claims) || has(self.authenticated) || has(self.statuses))",
+        message = "a check by name has no request or response to match; remove byNameOnly or the other fields of when",
+        fieldPath = ".byNameOnly")
 @Data
 public class RequestMatch {
 
@@ -53,4 +61,25 @@ public class RequestMatch {
             "Set to true to count only requests with a valid token, or to false to count only requests "
                     + "without one. Requires spec.jwt. Default: both are counted.")
     private Boolean authenticated;
+
+    @JsonPropertyDescription(
+            "Path patterns that are exempt from the limit, for example \"/static/**\". They are case-sensitive. A path that"
+                    + " servers read in different ways is exempt only if every reading matches. Default: none.")
+    @Size(min = 1, max = 32)
+    @ValidationRule(
+            value = "self.all(p, p.startsWith('/'))",
+            message = "paths must start with /, for example \"/static/**\"")
+    private List<@Size(max = 256) String> notPaths;
+
+    @JsonPropertyDescription(
+            "Response statuses that count, for example [401, 403] for failed logins. Each request is counted when it"
+                    + " arrives, and refunded if its response has another status. The policy must target a workload."
+                    + " Default: every status.")
+    @Size(min = 1, max = 32)
+    private List<@Min(200) @Max(599) Integer> statuses;
+
+    @JsonPropertyDescription(
+            "Set to true if the limit applies only where the app checks it by name, and to no HTTP request."
+                    + " Default: false.")
+    private Boolean byNameOnly;
 }

@@ -87,7 +87,11 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
                 : policy.rate().limit() + " " + policy.periodText() + ", " + policy.algorithm()
                         + (policy.responseCost() == null
                                 ? ""
-                                : ", cost from " + policy.responseCost().header());
+                                : ", cost from " + policy.responseCost().header())
+                        + (policy.when().statuses().isEmpty()
+                                ? ""
+                                : ", refunded unless the status is in "
+                                        + policy.when().statuses());
         return new Limit(
                 GatewayEntry.plainLimit(preview.limit()),
                 policy.policy(),

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.redtier.kubectl.explain.RequestRules.Limit;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class RequestRulesTest {
@@ -52,6 +54,26 @@ class RequestRulesTest {
         assertThatThrownBy(() -> rules(HttpMethod.GET, "/api/..;/admin"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a dot segment");
+    }
+
+    @Test
+    void showsStatusesAndOmitsLimitsThatSkipTheRequest() {
+        String document = """
+                {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "a"},
+                 "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["127.0.0.1:1"]}},
+                 "limits": {"a": {FIVE, "keyPrefix": "a:", "when": {"statuses": [401]}},
+                            "b": {FIVE, "keyPrefix": "b:", "when": {"byNameOnly": true}},
+                            "c": {FIVE, "keyPrefix": "c:", "when": {"notPaths": ["/Login"]}}}}
+                """;
+        String five = """
+                "cluster": "shop/shop", "algorithm": "FixedWindow", "rate": {"limit": 5, "window": "1m"}, "key": [{"from": "ClientIp"}]
+                """;
+        byte[] json = document.replace("FIVE", five).getBytes(StandardCharsets.UTF_8);
+
+        assertThat(RequestRules.of(PolicyDocuments.read(json), HttpMethod.POST, "/Login", headers, "192.0.2.1")
+                        .limits())
+                .extracting(Limit::rate)
+                .containsExactly("5 per 1m, FixedWindow, refunded unless the status is in [401]");
     }
 
     private String effect(HttpMethod method, String target) {

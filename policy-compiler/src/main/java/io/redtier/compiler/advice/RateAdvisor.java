@@ -56,6 +56,9 @@ final class RateAdvisor {
         if (limit.rate().allowsNothing()) {
             return "the limit rejects all requests";
         }
+        if (!limit.when().statuses().isEmpty()) {
+            return "the statuses of responses are not recorded";
+        }
         if (limit.responseCost() != null) {
             return "the costs that responses report are not recorded";
         }

@@ -45,10 +45,27 @@ final class RouteTargets {
         checkCallers(gateway, problems);
         List<Network> proxies = networks("trustedProxies", gateway.getTrustedProxies(), problems);
         errors.addAll(problems);
+        if (!targets.contains(Optional.empty())) {
+            checkWithoutWorkload(spec, errors);
+        }
         return new Attachment(
                 routes,
                 problems.isEmpty() ? Optional.of(gateway) : Optional.empty(),
                 new GatewayEntry.Policy(proxies, targets.contains(Optional.empty())));
+    }
+
+    private static void checkWithoutWorkload(JsonNode spec, List<String> errors) {
+        String remedy = "; also target the workload behind the route, or remove the field";
+        spec.path("limits").properties().forEach(limit -> {
+            JsonNode when = limit.getValue().path("when");
+            String field = "spec.limits." + limit.getKey() + ".when.";
+            if (!when.path("statuses").isEmpty()) {
+                errors.add(field + "statuses: the rate limit service does not see responses" + remedy);
+            }
+            if (when.path("byNameOnly").asBoolean()) {
+                errors.add(field + "byNameOnly: the rate limit service has no checks by name" + remedy);
+            }
+        });
     }
 
     private static void checkCallers(GatewaySpec gateway, List<String> problems) {

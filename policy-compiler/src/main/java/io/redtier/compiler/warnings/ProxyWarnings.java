@@ -17,7 +17,8 @@ public final class ProxyWarnings {
     public static List<String> inSidecar(Policy policy, Workload workload) {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(policy.part().limits()).forEach((name, limit) -> {
-            if (limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
+            if (!limit.when().byNameOnly()
+                    && limit.key().stream().anyMatch(part -> part.from() == KeyPart.Source.Principal)) {
                 warnings.add("spec.limits." + name + ".key: the sidecar of " + PublishedNames.text(workload)
                         + " does not authenticate users, so Principal counts all requests together; use"
                         + " {from: Claim, name: sub} with spec.jwt");

@@ -59,6 +59,9 @@ public final class SpecConditions {
                                         !path.equals("/.*") || !limit.rate().allowsNothing())
                                 .toList(),
                         found));
+        new TreeMap<>(policy.part().limits())
+                .forEach((name, limit) -> foreign(
+                        "spec.limits." + name + ".when.notPaths", limit.when().notPaths(), found));
         new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
             if (cache.http() != null) {
                 foreign("spec.caches." + name + ".http.paths", cache.http().paths(), found);

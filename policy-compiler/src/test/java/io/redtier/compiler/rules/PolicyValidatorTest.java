@@ -345,4 +345,24 @@ class PolicyValidatorTest {
                         .warnings())
                 .isEmpty();
     }
+
+    @Test
+    void statusesAndChecksByNameNeedAWorkload() {
+        String spec = """
+                clusterRef: {name: shop}
+                targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: shop}OTHERS]
+                gateway: {pods: [{namespace: traefik}]}
+                limits:
+                  a: {algorithm: FixedWindow, rate: {limit: 5, window: 1m}, key: [{from: ClientIp}], when: {statuses: [401]}}
+                  b: {algorithm: FixedWindow, rate: {limit: 5, window: 1m}, key: [{from: ClientIp}], when: {byNameOnly: true}}
+                """;
+
+        assertThat(Given.limitPolicy("shop/a", 1, spec.replace("OTHERS", ""))
+                        .validation()
+                        .errors())
+                .extracting(error -> error.substring(0, error.indexOf(':')))
+                .containsExactlyInAnyOrder("spec.limits.a.when.statuses", "spec.limits.b.when.byNameOnly");
+        Policy both = Given.limitPolicy("shop/a", 1, spec.replace("OTHERS", ", {kind: Deployment, name: catalog}"));
+        assertThat(both.part().limits().get("a").when().statuses()).containsExactly(401);
+    }
 }

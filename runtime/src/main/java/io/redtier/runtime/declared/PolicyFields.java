@@ -97,7 +97,7 @@ public final class PolicyFields {
         if (type == boolean.class && Set.of("true", "false").contains(text.toLowerCase(Locale.ROOT))) {
             return nodes.booleanNode(Boolean.parseBoolean(text));
         }
-        boolean numeric = type.isPrimitive() && type != boolean.class || type == Long.class;
+        boolean numeric = type.isPrimitive() && type != boolean.class || type == Long.class || type == Integer.class;
         if (numeric && text.matches("-?[0-9]{1,18}")) {
             return nodes.numberNode(Long.parseLong(text));
         }

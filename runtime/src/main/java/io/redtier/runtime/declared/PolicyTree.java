@@ -79,7 +79,7 @@ final class PolicyTree {
             list.add(field.hasObjects() ? list.objectNode() : list.nullNode());
         }
         if (!field.hasObjects()) {
-            list.set(index, value.strip());
+            list.set(index, PolicyFields.value(field.type(), value));
             return part == null;
         }
         ObjectNode element = (ObjectNode) list.get(index);

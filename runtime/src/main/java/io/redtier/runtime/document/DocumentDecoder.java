@@ -199,7 +199,7 @@ final class DocumentDecoder {
         LimitEntry limit = LimitEntry.builder(clusterOf(node), keyPrefix(node), algorithm, rate, key)
                 .policy(node.optionalText("policy", ""))
                 .mode(node.constant("mode", LimitEntry.Mode.class, LimitEntry.Mode.Enforce))
-                .when(LimitDecoder.when(node.object("when")))
+                .when(LimitDecoder.when(node, algorithm, rate))
                 .cost(cost)
                 .response(new Response(
                         (int) response.integer("status", 429L, 400, 599),

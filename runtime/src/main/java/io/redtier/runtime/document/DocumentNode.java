@@ -190,6 +190,18 @@ final class DocumentNode {
         });
     }
 
+    List<Integer> integers(String field, int min, int max) {
+        return list(field, (index, value) -> {
+            if (!value.isIntegralNumber()
+                    || !value.canConvertToInt()
+                    || value.intValue() < min
+                    || value.intValue() > max) {
+                error(field + "[" + index + "]", value + " is not valid; use an integer from " + min + " to " + max);
+            }
+            return value.intValue();
+        });
+    }
+
     <T> List<T> objects(String field, Function<DocumentNode, T> decode) {
         return list(field, (index, value) -> {
             String name = at(field) + "[" + index + "]";

@@ -30,6 +30,15 @@ public final class Features {
     /** A limit charges the cost that responses report. */
     public static final String RESPONSE_COST = "responseCost";
 
+    /** A limit excludes paths. */
+    public static final String NOT_PATHS = "notPaths";
+
+    /** A limit counts only some response statuses. */
+    public static final String STATUSES = "statuses";
+
+    /** A limit applies only to checks by name. */
+    public static final String BY_NAME_ONLY = "byNameOnly";
+
     /** A cache of responses lists identity headers. */
     public static final String IDENTITY_HEADERS = "identityHeaders";
 
@@ -57,6 +66,9 @@ public final class Features {
             CALENDAR,
             CONCURRENCY,
             RESPONSE_COST,
+            NOT_PATHS,
+            STATUSES,
+            BY_NAME_ONLY,
             IDENTITY_HEADERS,
             MAX_DEAD_LETTERS,
             PAUSED,
@@ -86,6 +98,15 @@ public final class Features {
         }
         if (limit.responseCost() != null) {
             used.add(RESPONSE_COST);
+        }
+        if (!limit.when().notPaths().isEmpty()) {
+            used.add(NOT_PATHS);
+        }
+        if (!limit.when().statuses().isEmpty()) {
+            used.add(STATUSES);
+        }
+        if (limit.when().byNameOnly()) {
+            used.add(BY_NAME_ONLY);
         }
         return used;
     }

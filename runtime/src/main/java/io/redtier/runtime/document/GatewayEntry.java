@@ -48,6 +48,7 @@ public record GatewayEntry(Map<String, Policy> policies, List<RouteEntry> routes
      */
     public boolean appliesAtGateway(LimitEntry limit) {
         return !limit.needsResponse()
+                && !limit.when().byNameOnly()
                 && !(policy(limit.policy()).targetsWorkloads()
                         && limit.key().stream().anyMatch(part -> part.from() == LimitEntry.KeyPart.Source.Principal));
     }

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 /** Decodes the parts of a rate limit. Pure functions, apart from the errors they collect. */
 final class LimitDecoder {
     private static final Pattern METHOD = Pattern.compile("[A-Z]+");
+    private static final When BY_NAME_ONLY = new When(
+            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), null, List.of(), List.of(), true);
 
     private LimitDecoder() {}
 
@@ -82,9 +84,31 @@ final class LimitDecoder {
         return new KeyPart(from, name, node.bool("secret", false));
     }
 
-    static When when(DocumentNode node) {
+    static When when(DocumentNode limit, Algorithm algorithm, Rate rate) {
+        DocumentNode node = limit.object("when");
+        When when = conditions(node);
+        if (when.byNameOnly() && !when.equals(BY_NAME_ONLY)) {
+            node.error(
+                    "byNameOnly",
+                    "a check by name has no request or response to match; remove byNameOnly or the other fields of when");
+        }
+        if (!when.statuses().isEmpty()) {
+            if (algorithm == Algorithm.Concurrency || rate.queueSize() != null) {
+                node.error(
+                        "statuses",
+                        "Concurrency and queues cannot refund a request; remove statuses, or use SlidingWindowLog");
+            } else if (limit.has("reservation") || limit.has("responseCost")) {
+                node.error("statuses", "cannot be combined with reservation or responseCost; remove one of them");
+            }
+        }
+        return when;
+    }
+
+    private static When conditions(DocumentNode node) {
         List<String> paths = node.texts("paths");
         checkPaths(node, paths);
+        List<String> notPaths = node.texts("notPaths");
+        checkPaths(node, "notPaths", notPaths);
         List<String> methods = node.texts("methods");
         for (int i = 0; i < methods.size(); i++) {
             if (!METHOD.matcher(methods.get(i)).matches()) {
@@ -104,7 +128,10 @@ final class LimitDecoder {
                 node.objects(
                         "claims",
                         claim -> new ClaimMatch(claim.text("name", "plan"), claim.optionalText("value", null))),
-                node.has("authenticated") ? (Boolean) node.bool("authenticated", true) : null);
+                node.has("authenticated") ? (Boolean) node.bool("authenticated", true) : null,
+                notPaths,
+                node.integers("statuses", 200, 599),
+                node.bool("byNameOnly", false));
     }
 
     static List<Network> networks(DocumentNode node, String field) {
@@ -121,10 +148,15 @@ final class LimitDecoder {
     }
 
     static void checkPaths(DocumentNode node, List<String> paths) {
+        checkPaths(node, "paths", paths);
+    }
+
+    private static void checkPaths(DocumentNode node, String field, List<String> paths) {
         for (int i = 0; i < paths.size(); i++) {
             if (!paths.get(i).startsWith("/")) {
                 node.error(
-                        "paths[" + i + "]", '"' + paths.get(i) + "\" is not a valid path; a path must start with '/'");
+                        field + "[" + i + "]",
+                        '"' + paths.get(i) + "\" is not a valid path; a path must start with '/'");
             }
         }
     }

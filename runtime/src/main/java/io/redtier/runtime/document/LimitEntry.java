@@ -133,9 +133,11 @@ public record LimitEntry(
         return plans != null || !overrides.isEmpty();
     }
 
-    /** Returns whether the limit works only where the response is seen: to release a permit, or to charge a cost. */
+    /** Returns whether the limit works only where the response is seen: for a permit, a cost or a status. */
     public boolean needsResponse() {
-        return algorithm == Algorithm.Concurrency || responseCost != null;
+        return algorithm == Algorithm.Concurrency
+                || responseCost != null
+                || !when.statuses().isEmpty();
     }
 
     /** Returns whether the limit does nothing but reject requests that lack a valid token. */
@@ -310,6 +312,9 @@ public record LimitEntry(
      * @param notClientCidrs networks, of which none holds the client, or the client is not known
      * @param claims claims that the verified token must all have; empty: the token does not matter
      * @param authenticated whether the request must have a valid token, or must not; null: either
+     * @param notPaths case-sensitive patterns of the paths that are exempt
+     * @param statuses the response statuses that count; other responses are refunded; empty: all count
+     * @param byNameOnly whether the limit matches no request, and applies only to checks by name
      */
     public record When(
             List<String> paths,
@@ -318,7 +323,10 @@ public record LimitEntry(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Network> clientCidrs,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Network> notClientCidrs,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClaimMatch> claims,
-            @JsonInclude(JsonInclude.Include.NON_NULL) Boolean authenticated) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) Boolean authenticated,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notPaths,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> statuses,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byNameOnly) {
         /** Matches every request. */
         public static final When ALWAYS = new When(List.of(), List.of());
 
@@ -329,6 +337,30 @@ public record LimitEntry(
             clientCidrs = List.copyOf(clientCidrs);
             notClientCidrs = List.copyOf(notClientCidrs);
             claims = List.copyOf(claims);
+            notPaths = List.copyOf(notPaths);
+            statuses = List.copyOf(statuses);
+        }
+
+        /** Creates conditions that use none of the fields that were added after version 1.1.0. */
+        public When(
+                List<String> paths,
+                List<String> methods,
+                List<HeaderMatch> headers,
+                List<Network> clientCidrs,
+                List<Network> notClientCidrs,
+                List<ClaimMatch> claims,
+                Boolean authenticated) {
+            this(
+                    paths,
+                    methods,
+                    headers,
+                    clientCidrs,
+                    notClientCidrs,
+                    claims,
+                    authenticated,
+                    List.of(),
+                    List.of(),
+                    false);
         }
 
         /** Creates conditions that do not depend on a token. */

@@ -21,12 +21,16 @@ final class LimitIndex {
 
     private final List<PreparedLimit> all;
     private final Node root = new Node();
-    private final boolean whatever;
+    /** A limit without conditions, or null. */
+    private final PreparedLimit whatever;
 
     /** @param limits in the order in which they are asked */
     LimitIndex(Collection<PreparedLimit> limits) {
         this.all = List.copyOf(limits);
-        this.whatever = all.stream().anyMatch(limit -> limit.policy().when().equals(When.ALWAYS));
+        this.whatever = all.stream()
+                .filter(limit -> limit.policy().when().equals(When.ALWAYS))
+                .findFirst()
+                .orElse(null);
         for (int i = 0; i < all.size(); i++) {
             List<PathPattern> paths = all.get(i).paths();
             if (paths.isEmpty()) {
@@ -43,8 +47,8 @@ final class LimitIndex {
     }
 
     /** Whether a limit matches all requests but preflights, so that nothing needs to be compared. */
-    boolean matchesWhatever() {
-        return whatever;
+    boolean matchesWhatever(RequestAttributes request) {
+        return whatever != null && request.selects(whatever.policy());
     }
 
     /** Candidates in order; each must still be matched. */

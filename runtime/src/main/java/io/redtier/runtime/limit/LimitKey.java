@@ -79,7 +79,8 @@ final class LimitKey {
     static Optional<String> template(
             LimitEntry limit, List<PathPattern> paths, RequestAttributes request, RequestPath asked) {
         LimitEntry.When when = limit.when();
-        if (!request.selects(limit)
+        if (when.byNameOnly()
+                || !request.selects(limit)
                 || !RequestMethods.matches(when.methods(), request)
                 || request.isPreflight() && !countsPreflights(limit)
                 || !when.headers().isEmpty() && !when.headers().stream().allMatch(header -> matches(header, request))

@@ -22,9 +22,7 @@ public record LimitPreview(String limit, LimitEntry policy, String subject, Stri
         RequestPath path = RequestPath.of(request);
         Map<String, String> tokens = new TreeMap<>();
         for (LimitEntry limit : document.limits().values()) {
-            if (limit.jwt() != null
-                    && LimitKey.template(limit, LimitKey.paths(limit), request, path)
-                            .isPresent()) {
+            if (limit.jwt() != null && new PreparedLimit("", limit).matches(request, path)) {
                 tokens.computeIfAbsent(limit.policy(), policy -> TokenPreview.of(limit, request)
                         .description());
             }

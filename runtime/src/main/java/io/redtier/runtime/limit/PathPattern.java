@@ -3,6 +3,7 @@ package io.redtier.runtime.limit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A pattern for paths. Between slashes, {@code {name}} stands for any one segment and {@code *} for any text within a
@@ -51,6 +52,23 @@ public final class PathPattern {
             at++;
         }
         return at == segments.length;
+    }
+
+    /**
+     * Returns whether one of a limit's patterns names a path: it matches the path, but not all paths of the same depth.
+     *
+     * @param root the prefix of all paths of the app; a pattern does not name a path by this prefix alone
+     */
+    public static boolean anyNames(List<String> patterns, String root, String path) {
+        List<String> named = split(path.toLowerCase(Locale.ROOT));
+        List<String> other = split(root.toLowerCase(Locale.ROOT));
+        while (other.size() < named.size()) {
+            // Only a wildcard matches an empty segment.
+            other.add("");
+        }
+        return patterns.stream()
+                .map(text -> of(text.toLowerCase(Locale.ROOT)))
+                .anyMatch(pattern -> pattern.matches(named) && !pattern.matches(other));
     }
 
     /** The segments with which it begins that stand for themselves alone. */

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Lists the ways in which common servers and routers divide a path into segments. They disagree about encoded slashes,
@@ -19,6 +20,8 @@ import java.util.function.UnaryOperator;
 final class PathReadings {
     /** Bounds the work for one request, because a path can have dozens of readings. */
     private static final int MAX_SEPARATORS = 256;
+
+    private static final Pattern ESCAPE = Pattern.compile("%[0-9A-Fa-f]{2}");
 
     private PathReadings() {}
 
@@ -60,8 +63,19 @@ final class PathReadings {
 
     /** Returns the distinct readings of a path, each as decoded segments in lower case. */
     static Set<List<String>> of(String raw) {
+        return read(raw.toLowerCase(Locale.ROOT), segment -> decode(segment).toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the same readings in the case that the client sent. */
+    static Set<List<String>> keepingCase(String raw) {
+        return read(
+                ESCAPE.matcher(raw).replaceAll(escape -> escape.group().toLowerCase(Locale.ROOT)),
+                PathReadings::decode);
+    }
+
+    private static Set<List<String>> read(String raw, UnaryOperator<String> decode) {
         Set<List<String>> divided = new LinkedHashSet<>();
-        for (String path : withSlashes(raw.toLowerCase(Locale.ROOT))) {
+        for (String path : withSlashes(raw)) {
             List<String> segments = segments(path);
             divided.add(segments);
             divided.add(map(segments, segment -> before(segment, ";")));
@@ -80,7 +94,7 @@ final class PathReadings {
         Map<String, String> decoded = new HashMap<>();
         Set<List<String>> readings = new LinkedHashSet<>();
         for (List<String> segments : resolved) {
-            List<String> reading = map(segments, segment -> decoded.computeIfAbsent(segment, PathReadings::decode));
+            List<String> reading = map(segments, segment -> decoded.computeIfAbsent(segment, decode));
             readings.add(reading);
             readings.add(withoutEmpty(reading));
         }
@@ -131,8 +145,7 @@ final class PathReadings {
             return segment;
         }
         try {
-            return URLDecoder.decode(segment.replace("%2f", "%252f").replace("+", "%2b"), StandardCharsets.UTF_8)
-                    .toLowerCase(Locale.ROOT);
+            return URLDecoder.decode(segment.replace("%2f", "%252f").replace("+", "%2b"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             return segment;
         }

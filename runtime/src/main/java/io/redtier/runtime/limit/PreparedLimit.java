@@ -29,6 +29,8 @@ final class PreparedLimit {
     private final LimitEntry policy;
     private final String way;
     private final List<PathPattern> paths;
+    /** Null unless the limit excludes paths. The copies for plans match no requests, so they have none. */
+    private final List<PathPattern> notPaths;
     /** Null unless the limit is a calendar quota. */
     private final CalendarPeriods periods;
     /** The numbers after the place in the script's argument; null if there are none, or if they vary. */
@@ -67,6 +69,9 @@ final class PreparedLimit {
         this.policy = policy;
         this.way = way(policy);
         this.paths = paths;
+        this.notPaths = further != null || policy.when().notPaths().isEmpty()
+                ? null
+                : policy.when().notPaths().stream().map(PathPattern::of).toList();
         this.periods = periods;
         this.further = further;
         this.batchUseNanos = TokenBatch.useNanos(policy);
@@ -143,7 +148,11 @@ final class PreparedLimit {
     }
 
     boolean matches(RequestAttributes request, RequestPath path) {
-        return LimitKey.template(policy, paths, request, path).isPresent();
+        return LimitKey.template(policy, paths, request, path).isPresent() && !excludes(request);
+    }
+
+    boolean excludes(RequestAttributes request) {
+        return notPaths != null && RequestPath.alwaysMatches(notPaths, request);
     }
 
     String key(String subject) {

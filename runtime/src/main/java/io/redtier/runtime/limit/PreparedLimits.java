@@ -49,9 +49,9 @@ final class PreparedLimits {
         return prepared(active).index.candidates(request, path);
     }
 
-    /** Whether some limit is about all requests but preflights. */
-    boolean countWhatever(ActivePolicy active) {
-        return prepared(active).index.matchesWhatever();
+    /** Whether the request selects a limit that is about all requests but preflights. */
+    boolean countWhatever(ActivePolicy active, RequestAttributes request) {
+        return prepared(active).index.matchesWhatever(request);
     }
 
     // Each document that is taken is a new object. Its content would take too long to compare at every call.

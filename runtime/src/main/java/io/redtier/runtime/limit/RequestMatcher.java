@@ -26,7 +26,7 @@ final class RequestMatcher {
         List<LimitCall> calls = new ArrayList<>();
         for (PreparedLimit limit : candidates) {
             Optional<String> template = LimitKey.template(limit.policy(), limit.paths(), request, path);
-            if (template.isEmpty()) {
+            if (template.isEmpty() || limit.excludes(request)) {
                 continue;
             }
             Identity identity = limit.policy().jwt() == null ? Identity.ANONYMOUS : identities.apply(limit);

@@ -31,6 +31,22 @@ record RequestPath(String text, List<String> segments, List<List<String>> others
         return new RequestPath(text, segments, List.copyOf(others), false);
     }
 
+    /**
+     * Returns whether every reading of a request's path matches one of the patterns. This includes the readings of routers
+     * that distinguish case or do not decode, which may pass another spelling to another handler.
+     */
+    static boolean alwaysMatches(List<PathPattern> patterns, RequestAttributes request) {
+        String raw = request.rawPath().isEmpty() ? request.path() : request.rawPath();
+        if (firstMatch(patterns, PathPattern.split(request.path())) < 0
+                || firstMatch(patterns, PathPattern.split(raw)) < 0) {
+            return false;
+        }
+        return !PathReadings.isAmbiguous(raw)
+                || (!PathReadings.isTooLong(raw)
+                        && PathReadings.keepingCase(raw).stream()
+                                .allMatch(reading -> firstMatch(patterns, reading) >= 0));
+    }
+
     boolean isAmbiguous() {
         return matchesAll || !others.isEmpty();
     }

@@ -184,10 +184,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         if (active.limits().isEmpty()) {
             return false;
         }
-        // In the rate limit service, a request selects only the limits of its route.
-        if (!request.isPreflight()
-                && prepared.countWhatever(active)
-                && active.document().gateway() == null) {
+        if (!request.isPreflight() && prepared.countWhatever(active, request)) {
             return true;
         }
         RequestPath path = RequestPath.of(request);
@@ -271,8 +268,8 @@ public final class ScriptedRateLimiter implements RateLimiter {
     @Override
     public Optional<AdmittedRequest> track(Decision decision) {
         for (Decision.Limit limit : decision.limits()) {
-            if (limit.holdsPermit() || ResponseCosts.applies(decision, limit)) {
-                return Optional.of(new TrackedRequest(decision, decider.permits(), decider.costs()));
+            if (limit.holdsPermit() || ResponseCosts.applies(decision, limit) || TrackedRequest.awaitsStatus(limit)) {
+                return Optional.of(new TrackedRequest(decision, this));
             }
         }
         return Optional.empty();

@@ -2,6 +2,7 @@ package io.redtier.runtime.limit;
 
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,17 +10,41 @@ import java.util.concurrent.CompletionStage;
 /** Remembers what a request has cost each limit so far, and which calls to Redis are still under way. Thread-safe. */
 final class TrackedRequest implements AdmittedRequest {
     private final Decision decision;
+    private final ScriptedRateLimiter limiter;
     private final HeldPermits permits;
     private final ResponseCosts costs;
     private final long[] charged;
+    private boolean responded;
     private CompletableFuture<Void> pending = CompletableFuture.completedFuture(null);
 
-    TrackedRequest(Decision decision, HeldPermits permits, ResponseCosts costs) {
+    TrackedRequest(Decision decision, ScriptedRateLimiter limiter) {
         this.decision = decision;
-        this.permits = permits;
-        this.costs = costs;
+        this.limiter = limiter;
+        this.permits = limiter.decider().permits();
+        this.costs = limiter.decider().costs();
         this.charged =
                 decision.limits().stream().mapToLong(Decision.Limit::cost).toArray();
+    }
+
+    /** Returns whether the status of the response decides if a request stays counted. */
+    static boolean awaitsStatus(Decision.Limit limit) {
+        return limit.counted() && !limit.policy().when().statuses().isEmpty();
+    }
+
+    @Override
+    public synchronized void responded(int status) {
+        if (responded) {
+            return;
+        }
+        responded = true;
+        for (Decision.Limit limit : decision.limits()) {
+            if (awaitsStatus(limit) && !limit.policy().when().statuses().contains(status)) {
+                CompletionStage<Boolean> refund = new AsyncScriptedRateLimiter(limiter)
+                        .refund(new Decision(true, decision.degraded(), List.of(limit)));
+                pending = CompletableFuture.allOf(
+                        pending, refund.exceptionally(failure -> false).toCompletableFuture());
+            }
+        }
     }
 
     @Override

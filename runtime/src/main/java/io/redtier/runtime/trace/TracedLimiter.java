@@ -60,6 +60,11 @@ record TracedLimiter(RateLimiter limiter, Tracing tracing) implements RateLimite
         }
 
         @Override
+        public void responded(int status) {
+            request.responded(status);
+        }
+
+        @Override
         public CompletionStage<Void> finish() {
             return TracedCalls.inContext(tracing.current(), request.finish());
         }

@@ -51,9 +51,12 @@ class LimitIndexTest {
     void aLimitWithoutConditionsIsAboutAllRequests() {
         PreparedLimit some = prepared("some", paths("/**"));
         PreparedLimit all = prepared("all", When.ALWAYS);
-        assertThat(new LimitIndex(List.of(some, prepared("tenant", tenant("t1")))).matchesWhatever())
+        assertThat(new LimitIndex(List.of(some, prepared("tenant", tenant("t1"))))
+                        .matchesWhatever(RequestAttributes.builder().build()))
                 .isFalse();
-        assertThat(new LimitIndex(List.of(some, all)).matchesWhatever()).isTrue();
+        assertThat(new LimitIndex(List.of(some, all))
+                        .matchesWhatever(RequestAttributes.builder().build()))
+                .isTrue();
     }
 
     @Test

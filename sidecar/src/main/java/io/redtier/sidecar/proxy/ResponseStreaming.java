@@ -85,6 +85,7 @@ final class ResponseStreaming implements ProxyInterceptor {
         AdmittedRequest admitted = context.get(ADMITTED, AdmittedRequest.class);
         admittedRequests.takeCosts(answer.headers(), admitted);
         if (admitted != null) {
+            admitted.responded(answer.statusCode());
             answer.end().onSuccess(end -> admittedRequests.takeCosts(answer.trailers(), admitted));
         }
         if (!followed) {

@@ -78,6 +78,13 @@ public final class AdmittedRequests implements ResponseListener {
     @Override
     public void beforeHeaders(HttpServerRequest request) {
         takeCosts(request.response().headers(), null);
+        AdmittedRequest admitted = of(request);
+        // After a disconnect, the proxy writes a 502, which must not refund a request that the app has processed.
+        if (admitted != null
+                && !request.response().closed()
+                && ((ConnectionBase) request.connection()).channel().isActive()) {
+            admitted.responded(request.response().getStatusCode());
+        }
     }
 
     @Override

@@ -84,6 +84,9 @@ final class PolicyWarnings {
 
     /** Whom it counts, or whether it does. */
     private static boolean looksAtAddress(LimitEntry limit) {
+        if (limit.when().byNameOnly()) {
+            return false;
+        }
         return limit.key().stream()
                         .anyMatch(part ->
                                 part.from() == Source.ClientIp || part.from() == Source.Claim && countsAnonymous(limit))
