@@ -35,7 +35,7 @@ final class Applications {
                         "redtier.limits.once.rate.limit=1",
                         "redtier.limits.once.rate.window=1h",
                         "redtier.limits.once.key=principal",
-                        "redtier.limits.once.when.paths=/only-by-name");
+                        "redtier.limits.once.when.by-name-only=true");
     }
 
     static ConfigurableApplicationContext start(SpringApplicationBuilder builder) {

@@ -68,7 +68,7 @@ class SpringWebIT {
                 "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "Claim", "name": "sub"}], "when": {"paths": ["/exports/members-*", "/shop/exports/members-*"]},
                 "jwt": {"onInvalidToken": "Reject", "issuers": [ISSUER]}},
               "exports": {"cluster": "shop/shop", "policy": "shop/limits", "keyPrefix": "rl:exports:", "algorithm": "FixedWindow",
-                "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "Principal"}], "when": {"paths": ["/none"]}}}}
+                "rate": {"limit": 1, "window": "1h"}, "key": [{"from": "Principal"}], "when": {"byNameOnly": true}}}}
             """.replace(
             "ISSUER",
             TokenPolicies.issuer(KeyServer.ISSUER, TokenPolicies.jwks(KEY)).replace('\'', '"'));

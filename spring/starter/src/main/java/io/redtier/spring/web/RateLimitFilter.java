@@ -6,6 +6,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
 import io.redtier.spring.http.ClientRequest;
+import io.redtier.spring.http.ProbeEndpoints;
 import io.redtier.spring.http.Refusal;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.core.Ordered;
 import org.springframework.web.cors.CorsUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -34,12 +36,14 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
     private final RateLimiter limiter;
     private final List<Network> proxies;
+    private final ProbeEndpoints probes;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitFilter(RateLimiter limiter, List<Network> proxies, int order) {
+    RateLimitFilter(RateLimiter limiter, List<Network> proxies, ProbeEndpoints probes, int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
+        this.probes = probes;
         this.order = order;
     }
 
@@ -51,7 +55,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        Decision decision = limiter.check(read(request).attributes(proxies));
+        Decision decision = limiter.check(probes.exempt(read(request).attributes(proxies)));
         if (!decision.allowed()) {
             send(response, Refusal.of(decision, request.getContentType()));
             return;
@@ -64,9 +68,13 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
                     costHeaders.isEmpty() ? response : new CostReportingResponse(response, costHeaders, admitted),
                     chain,
                     decision);
+            // After an exception the request stays counted, because an outer filter may still answer 401 or 403.
+            if (admitted != null && !request.isAsyncStarted()) {
+                admitted.responded(response.getStatus());
+            }
         } finally {
             if (admitted != null && request.isAsyncStarted()) {
-                request.getAsyncContext().addListener(new FinishOnComplete(admitted));
+                request.getAsyncContext().addListener(new FinishOnComplete(admitted, response, new AtomicBoolean()));
             } else if (admitted != null) {
                 // The client's next request then finds the cost and the free permit, unless the response is already
                 // complete.
@@ -79,9 +87,13 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
     }
 
     /** The container completes an asynchronous request after a timeout or an error too. */
-    private record FinishOnComplete(AdmittedRequest admitted) implements AsyncListener {
+    private record FinishOnComplete(AdmittedRequest admitted, HttpServletResponse response, AtomicBoolean failed)
+            implements AsyncListener {
         @Override
         public void onComplete(AsyncEvent event) {
+            if (!failed.get()) {
+                admitted.responded(response.getStatus());
+            }
             admitted.finish();
         }
 
@@ -90,6 +102,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
         @Override
         public void onError(AsyncEvent event) {
+            failed.set(true);
             admitted.finish();
         }
 

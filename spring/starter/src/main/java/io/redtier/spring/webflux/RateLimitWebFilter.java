@@ -6,6 +6,7 @@ import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.document.Network;
 import io.redtier.spring.http.ClientRequest;
+import io.redtier.spring.http.ProbeEndpoints;
 import io.redtier.spring.http.Refusal;
 import java.net.InetSocketAddress;
 import java.security.Principal;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -30,12 +32,14 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private final AsyncRateLimiter limiter;
     private final List<Network> proxies;
+    private final ProbeEndpoints probes;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, int order) {
+    RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, ProbeEndpoints probes, int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
+        this.probes = probes;
         this.order = order;
     }
 
@@ -55,7 +59,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private Mono<Void> check(ServerWebExchange exchange, WebFilterChain chain, String user) {
         CompletableFuture<Decision> decided = limiter.check(
-                        read(exchange.getRequest(), user).attributes(proxies))
+                        probes.exempt(read(exchange.getRequest(), user).attributes(proxies)))
                 .toCompletableFuture();
         CompletableFuture<Optional<AdmittedRequest>> tracked = decided.thenApply(limiter::track);
         // If the client leaves while Redis decides, the permits are released as soon as they are granted.
@@ -65,10 +69,20 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
         return Mono.fromFuture(tracked, true)
                 .flatMap(admitted -> {
                     takeCosts(exchange.getResponse(), admitted);
+                    if (admitted.isPresent()) {
+                        reportStatus(exchange.getResponse(), admitted.get());
+                    }
                     return answer(exchange, chain, decided.join());
                 })
                 .doOnTerminate(finish)
                 .doOnCancel(finish);
+    }
+
+    private static void reportStatus(ServerHttpResponse response, AdmittedRequest admitted) {
+        response.beforeCommit(() -> Mono.fromRunnable(() -> {
+            HttpStatusCode status = response.getStatusCode();
+            admitted.responded(status == null ? 200 : status.value());
+        }));
     }
 
     private void takeCosts(ServerHttpResponse response, Optional<AdmittedRequest> admitted) {

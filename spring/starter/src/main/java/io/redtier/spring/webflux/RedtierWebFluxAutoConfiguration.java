@@ -5,6 +5,7 @@ import io.redtier.runtime.document.Network;
 import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierProperties;
 import io.redtier.spring.http.ApplicationHandlers;
+import io.redtier.spring.http.ProbeEndpoints;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -12,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.web.server.WebFilter;
 
 /** Limits the requests of an application on Spring WebFlux. */
@@ -23,11 +25,13 @@ public class RedtierWebFluxAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty(name = "redtier.filter.enabled", matchIfMissing = true)
-    RateLimitWebFilter redtierRateLimitWebFilter(Redtier redtier, RedtierProperties properties) {
+    RateLimitWebFilter redtierRateLimitWebFilter(
+            Redtier redtier, RedtierProperties properties, Environment environment) {
         RedtierProperties.Filter filter = properties.filter();
         return new RateLimitWebFilter(
                 redtier.asyncLimiter(),
                 filter.trustedProxies().stream().map(Network::parse).toList(),
+                ProbeEndpoints.ofWebFlux(environment),
                 filter.order());
     }
 
