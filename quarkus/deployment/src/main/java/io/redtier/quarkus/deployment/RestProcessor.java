@@ -35,6 +35,9 @@ class RestProcessor {
             return;
         }
         beans.produce(AdditionalBeanBuildItem.unremovableOf(HTTP + "RequestLimits"));
+        if (capabilities.isPresent(Capability.SMALLRYE_HEALTH)) {
+            beans.produce(AdditionalBeanBuildItem.unremovableOf(HTTP + "ProbeLimits"));
+        }
         requests.produce(new ContainerRequestFilterBuildItem.Builder(FILTER)
                 .setPriority(BEFORE_FILTERS)
                 .setRegisterAsBean(true)

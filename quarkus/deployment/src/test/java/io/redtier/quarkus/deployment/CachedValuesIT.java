@@ -45,7 +45,7 @@ class CachedValuesIT {
             .overrideConfigKey("redtier.limits.once.rate.limit", "1")
             .overrideConfigKey("redtier.limits.once.rate.window", "1h")
             .overrideConfigKey("redtier.limits.once.key", "Principal")
-            .overrideConfigKey("redtier.limits.once.when.paths", "/only-by-name");
+            .overrideConfigKey("redtier.limits.once.when.by-name-only", "true");
 
     /** A plain record. */
     public record Product(String name) {}

@@ -274,4 +274,26 @@ class ShopIT {
                     .isEqualTo(60);
         });
     }
+
+    @Test
+    void onlyALimitThatNamesAProbeCountsIt() {
+        for (int status : new int[] {200, 429}) {
+            given().header("X-Flood", "1")
+                    .header("X-User-Id", "flood")
+                    .get("/shop/blocking")
+                    .then()
+                    .statusCode(status);
+            given().header("X-Flood", "1").get("/q/health/live").then().statusCode(200);
+            given().get("/q/health/started").then().statusCode(status);
+        }
+    }
+
+    @Test
+    void onlyFailedLoginsStayCounted() {
+        for (int status : new int[] {200, 200, 401}) {
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> given().get("/login/" + status).statusCode() == status);
+        }
+        given().get("/login/200").then().statusCode(429);
+    }
 }

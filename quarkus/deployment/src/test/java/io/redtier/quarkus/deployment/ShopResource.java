@@ -6,6 +6,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -81,5 +82,11 @@ public class ShopResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     public Multi<String> stream() {
         return Multi.createFrom().emitter(events -> events.emit("first"));
+    }
+
+    @GET
+    @Path("login/{status}")
+    public Response login(@PathParam("status") int status) {
+        return Response.status(status).build();
     }
 }

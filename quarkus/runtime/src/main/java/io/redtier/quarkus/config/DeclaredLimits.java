@@ -52,6 +52,18 @@ public interface DeclaredLimits {
         @WithName("when.paths")
         Optional<String> whenPaths();
 
+        /** Paths that are exempt, separated by commas. */
+        @WithName("when.not-paths")
+        Optional<String> whenNotPaths();
+
+        /** Response statuses that count, separated by commas. Other responses are refunded. */
+        @WithName("when.statuses")
+        Optional<String> whenStatuses();
+
+        /** Whether the limit applies only where the code names it. */
+        @WithName("when.by-name-only")
+        Optional<Boolean> whenByNameOnly();
+
         /** HTTP methods that the limit applies to, separated by commas. */
         @WithName("when.methods")
         Optional<String> whenMethods();

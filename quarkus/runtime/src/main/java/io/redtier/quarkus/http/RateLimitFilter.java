@@ -63,13 +63,22 @@ public class RateLimitFilter implements ContainerRequestFilter, ContainerRespons
             context.setProperty(ADMITTED, admitted);
             server.registerCompletionCallback(failure -> admitted.finish());
             // Quarkus never completes a request whose client disconnects from a streamed response.
-            RoutingContext routing = server.serverRequest().unwrap(RoutingContext.class);
-            routing.addEndHandler(end -> admitted.finish());
-            if (routing.response().closed() || isDisconnected(routing.request())) {
-                admitted.finish();
-            }
+            follow(server.serverRequest().unwrap(RoutingContext.class), admitted);
         });
         return decision;
+    }
+
+    /** Reports the status and the end of a response. */
+    static void follow(RoutingContext routing, AdmittedRequest admitted) {
+        routing.addEndHandler(end -> admitted.finish());
+        routing.addHeadersEndHandler(head -> {
+            if (!routing.response().closed() && !isDisconnected(routing.request())) {
+                admitted.responded(routing.response().getStatusCode());
+            }
+        });
+        if (routing.response().closed() || isDisconnected(routing.request())) {
+            admitted.finish();
+        }
     }
 
     /** Vert.x starts a pipelined request even on a closed connection, and does not mark its response as closed. */

@@ -7,6 +7,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.Network;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -64,20 +65,26 @@ public class RequestLimits {
         Principal user = context.getSecurityContext() == null
                 ? null
                 : context.getSecurityContext().getUserPrincipal();
-        InetAddress peer =
-                Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
-        return RequestAttributes.builder()
+        return from(connection, headers.getOrDefault("X-Forwarded-For", List.of()))
                 .method(context.getMethod())
                 .path(path(context.getUriInfo()))
-                .rawPath(connection.path())
-                .clientIp(client(headers, peer).getHostAddress())
-                .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)))
                 .principal(user == null ? "" : user.getName())
                 .headers(name -> single(headers.get(name)))
                 .queries(name -> single(query.get(name)))
                 .preflight(context.getMethod().equals("OPTIONS")
                         && headers.containsKey("Origin")
                         && headers.containsKey("Access-Control-Request-Method"))
+                .build();
+    }
+
+    /** Returns the attributes of a request that is not for a REST endpoint. */
+    RequestAttributes attributes(RoutingContext routing) {
+        HttpServerRequest request = routing.request();
+        return from(request, request.headers().getAll("X-Forwarded-For"))
+                .method(request.method().name())
+                .path(routing.normalizedPath())
+                .headers(name -> single(request.headers().getAll(name)))
+                .queries(name -> single(routing.queryParam(name)))
                 .build();
     }
 
@@ -89,9 +96,13 @@ public class RequestLimits {
                 + (path.startsWith("/") ? path : "/" + path);
     }
 
-    private InetAddress client(MultivaluedMap<String, String> headers, InetAddress peer) {
-        List<String> forwarded = headers.getOrDefault("X-Forwarded-For", List.of());
-        return Network.client(peer, forwarded, proxies);
+    private RequestAttributes.Builder from(HttpServerRequest connection, List<String> forwarded) {
+        InetAddress peer =
+                Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
+        return RequestAttributes.builder()
+                .rawPath(connection.path())
+                .clientIp(Network.client(peer, forwarded, proxies).getHostAddress())
+                .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)));
     }
 
     private static String single(List<String> values) {
