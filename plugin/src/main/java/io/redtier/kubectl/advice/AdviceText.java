@@ -20,11 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Formats the report of a recording. Pure. */
 public final class AdviceText {
     private static final String INDENT = "  ";
+    private static final Pattern CACHE_FIELD = Pattern.compile("spec\\.caches\\.(.+)\\.(ttl|refreshAhead\\.threshold)");
 
     private AdviceText() {}
 
@@ -156,7 +159,7 @@ public final class AdviceText {
                 new ArrayList<>(List.of("# Nothing was applied. To follow the advice, change these lines:"));
         for (RecommendedChange change : changes) {
             Stream.ofNullable(change.getReason()).forEach(reason -> lines.add("# " + reason));
-            List<String> path = List.of(change.getField().split("\\.", -1));
+            List<String> path = path(change.getField());
             ObjectNode parent = root;
             for (String name : path.subList(0, path.size() - 1)) {
                 parent = parent.withObjectProperty(name);
@@ -173,6 +176,15 @@ public final class AdviceText {
             throw new IllegalStateException("cannot serialize the recommended changes", e);
         }
         return lines;
+    }
+
+    /** Splits a field at its dots, except for the dots in the name of a cache. */
+    private static List<String> path(String field) {
+        Matcher cache = CACHE_FIELD.matcher(field);
+        return cache.matches()
+                ? Stream.concat(Stream.of("spec", "caches", cache.group(1)), path(cache.group(2)).stream())
+                        .toList()
+                : List.of(field.split("\\.", -1));
     }
 
     private static String count(long number, String noun) {

@@ -117,4 +117,11 @@ class AdviseCommandMockTest extends CommandFixture {
         assertThat(kubectl.run("advise", "catalog", "--for=1d").err()).contains("has no caches");
         assertThat(annotations()).containsEntry("redtier.io/record", "10m/1");
     }
+
+    @Test
+    void aRecommendationKeepsTheDotsOfACacheName() {
+        create(POLICY + REPORT.replace("caches.no.", "caches.com.shop.User."));
+
+        assertThat(kubectl.run("advise", "catalog").out()).endsWith("    com.shop.User:\n      ttl: 30s\n");
+    }
 }
