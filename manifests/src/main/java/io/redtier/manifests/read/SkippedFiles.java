@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 /** Finds Redtier's resources in the subdirectories that {@link SourceFiles} has skipped. Not thread-safe. */
 public final class SkippedFiles extends SimpleFileVisitor<Path> {
 
-    /** Also matches templates and files with syntax errors. */
+    /** Also matches templates and files with syntax errors. In a line of JSON, {@code #} starts no comment. */
     private static final Pattern RESOURCE =
-            Pattern.compile("(?md)^[^#\\n]*?apiVersion[\"']?\\s*:\\s*[\"']?redtier\\.io");
+            Pattern.compile("(?md)^(?:[^#\\n]*?|[ \\t]*[\\[{].*?)apiVersion[\"']?\\s*:\\s*[\"']?redtier\\.io");
 
     private final Predicate<Path> excluded;
     private final Set<Path> seen = new HashSet<>();
