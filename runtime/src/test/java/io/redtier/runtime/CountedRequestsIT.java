@@ -67,6 +67,17 @@ class CountedRequestsIT {
     }
 
     @Test
+    void aTrailingSlashMustAgreeWithTheExcludedPath() {
+        try (Redtier redtier =
+                redtier("{'all': {" + FIVE + ", 'when': {'notPaths': ['/', '/health', '/docs/', '/static/**']}}}")) {
+            assertThat(List.of("/", "/health", "/docs/", "/static/", "/static/a/"))
+                    .noneMatch(path -> redtier.limiter().isLimited(get(path)));
+            assertThat(List.of("/health/", "/health//", "/docs", "/docs//"))
+                    .allMatch(path -> redtier.limiter().isLimited(get(path)));
+        }
+    }
+
+    @Test
     void aLimitForChecksByNameCountsNoRequest() {
         try (Redtier redtier = redtier("{'exports': {" + FIVE + ", 'when': {'byNameOnly': true}}}")) {
             assertThat(redtier.limiter().isLimited(get("/"))).isFalse();

@@ -12,14 +12,16 @@ import java.util.Locale;
  */
 public final class PathPattern {
     private final Segment[] segments;
+    private final boolean trailingSlash;
 
-    private PathPattern(Segment[] segments) {
+    private PathPattern(Segment[] segments, boolean trailingSlash) {
+        this.trailingSlash = trailingSlash;
         this.segments = segments;
     }
 
     /** @param text such as {@code /api/products/*} */
     public static PathPattern of(String text) {
-        return new PathPattern(split(text).stream().map(Segment::of).toArray(Segment[]::new));
+        return new PathPattern(split(text).stream().map(Segment::of).toArray(Segment[]::new), text.endsWith("/"));
     }
 
     /** In time of the product of both lengths at most, since clients choose the path. */
@@ -69,6 +71,12 @@ public final class PathPattern {
         return patterns.stream()
                 .map(text -> of(text.toLowerCase(Locale.ROOT)))
                 .anyMatch(pattern -> pattern.matches(named) && !pattern.matches(other));
+    }
+
+    /** Returns whether a router that distinguishes {@code /a} from {@code /a/} accepts the end of a path. */
+    boolean matchesEnd(String path) {
+        return (segments.length > 0 && segments[segments.length - 1].anyDepth)
+                || (trailingSlash == path.endsWith("/") && !path.endsWith("//"));
     }
 
     /** The segments with which it begins that stand for themselves alone. */

@@ -33,12 +33,12 @@ record RequestPath(String text, List<String> segments, List<List<String>> others
 
     /**
      * Returns whether every reading of a request's path matches one of the patterns. This includes the readings of routers
-     * that distinguish case or do not decode, which may pass another spelling to another handler.
+     * that distinguish case or a trailing slash, or do not decode, which may pass another spelling to another handler.
      */
     static boolean alwaysMatches(List<PathPattern> patterns, RequestAttributes request) {
         String raw = request.rawPath().isEmpty() ? request.path() : request.rawPath();
         if (firstMatch(patterns, PathPattern.split(request.path())) < 0
-                || firstMatch(patterns, PathPattern.split(raw)) < 0) {
+                || patterns.stream().noneMatch(pattern -> pattern.matchesEnd(raw) && pattern.matches(raw))) {
             return false;
         }
         return !PathReadings.isAmbiguous(raw)
