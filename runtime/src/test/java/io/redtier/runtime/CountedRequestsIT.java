@@ -8,6 +8,7 @@ import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -126,6 +127,26 @@ class CountedRequestsIT {
             assertThat(redtier.limiter().check(get("/")).limits())
                     .extracting(Decision.Limit::remaining)
                     .containsExactly(3L, 4L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TokenBucket", "LeakyBucket"})
+    void aSlowResponseDoesNotRefundTheTokenOfALaterRequest(String algorithm) throws InterruptedException {
+        try (Redtier redtier = redtier("{'slow': {'algorithm': '" + algorithm
+                + "', 'rate': {'limit': 1, 'window': '500ms'}, 'when': {'statuses': [401]}}}")) {
+            RateLimiter limiter = redtier.limiter();
+            AdmittedRequest slow = limiter.track(limiter.check(get("/"))).orElseThrow();
+            Thread.sleep(550);
+            long refilled = System.nanoTime() + Duration.ofMillis(490).toNanos();
+            respond(redtier, limiter.check(get("/")), 401);
+
+            slow.responded(200);
+            slow.finish().toCompletableFuture().join();
+
+            assertThat(limiter.peek(get("/")).allowed() && System.nanoTime() - refilled < 0)
+                    .as("allowed before the bucket has refilled")
+                    .isFalse();
         }
     }
 

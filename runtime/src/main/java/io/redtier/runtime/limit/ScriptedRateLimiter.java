@@ -35,6 +35,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     private final LimitDecider decider;
     private final GatewayTickets tickets;
     private final Identities identities;
+    private final Time time;
     private final boolean takesPermits;
     /** For checks by name; null selects the default rate. */
     private final String plan;
@@ -62,6 +63,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         this.decider = new LimitDecider(policies, prepared, operations, meters, time, memory);
         this.tickets = new GatewayTickets(prepared, operations.calls());
         this.identities = identities;
+        this.time = time;
         this.takesPermits = false;
         this.plan = null;
     }
@@ -74,6 +76,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
         this.decider = base.decider;
         this.tickets = base.tickets;
         this.identities = base.identities;
+        this.time = base.time;
         this.takesPermits = takesPermits;
         this.plan = plan;
     }
@@ -269,7 +272,7 @@ public final class ScriptedRateLimiter implements RateLimiter {
     public Optional<AdmittedRequest> track(Decision decision) {
         for (Decision.Limit limit : decision.limits()) {
             if (limit.holdsPermit() || ResponseCosts.applies(decision, limit) || TrackedRequest.awaitsStatus(limit)) {
-                return Optional.of(new TrackedRequest(decision, this));
+                return Optional.of(new TrackedRequest(decision, this, time));
             }
         }
         return Optional.empty();

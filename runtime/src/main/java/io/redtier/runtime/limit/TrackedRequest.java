@@ -2,6 +2,9 @@ package io.redtier.runtime.limit;
 
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
+import io.redtier.runtime.Time;
+import io.redtier.runtime.document.LimitEntry.Algorithm;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -14,10 +17,14 @@ final class TrackedRequest implements AdmittedRequest {
     private final HeldPermits permits;
     private final ResponseCosts costs;
     private final long[] charged;
+    private final Time time;
+    private final long admittedNanos;
     private boolean responded;
     private CompletableFuture<Void> pending = CompletableFuture.completedFuture(null);
 
-    TrackedRequest(Decision decision, ScriptedRateLimiter limiter) {
+    TrackedRequest(Decision decision, ScriptedRateLimiter limiter, Time time) {
+        this.time = time;
+        this.admittedNanos = time.nanoTime();
         this.decision = decision;
         this.limiter = limiter;
         this.permits = limiter.decider().permits();
@@ -38,13 +45,20 @@ final class TrackedRequest implements AdmittedRequest {
         }
         responded = true;
         for (Decision.Limit limit : decision.limits()) {
-            if (awaitsStatus(limit) && !limit.policy().when().statuses().contains(status)) {
+            if (awaitsStatus(limit) && !limit.policy().when().statuses().contains(status) && !isRefilled(limit)) {
                 CompletionStage<Boolean> refund = new AsyncScriptedRateLimiter(limiter)
                         .refund(new Decision(true, decision.degraded(), List.of(limit)));
                 pending = CompletableFuture.allOf(
                         pending, refund.exceptionally(failure -> false).toCompletableFuture());
             }
         }
+    }
+
+    /** Once a bucket has regained the tokens of this request, a refund would return those of later requests. */
+    private boolean isRefilled(Decision.Limit limit) {
+        Algorithm algorithm = limit.policy().algorithm();
+        return (algorithm == Algorithm.TokenBucket || algorithm == Algorithm.LeakyBucket)
+                && Duration.ofNanos(time.nanoTime() - admittedNanos).compareTo(limit.resetAfter()) >= 0;
     }
 
     @Override
