@@ -300,6 +300,49 @@ spec:
                       required:
                       - threshold
                       type: object
+                    staleIfError:
+                      properties:
+                        answers:
+                          items:
+                            type: string
+                          maxItems: 32
+                          type: array
+                        freshFor:
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                        retryAfter:
+                          default: 5s
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                      required:
+                      - freshFor
+                      type: object
                     stampedeProtection:
                       default: {}
                       properties:
@@ -528,6 +571,22 @@ spec:
                       remove it, or set http
                     rule: has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders)
                       || !self.tags.forwardHeaders
+                  - fieldPath: .staleIfError.freshFor
+                    message: staleIfError.freshFor must be shorter than ttl, which
+                      also ends stale values; lower freshFor, or raise ttl
+                    rule: '!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.staleIfError.freshFor)
+                      < duration(self.ttl)'
+                  - fieldPath: .staleIfError
+                    message: 'staleIfError does not apply to HTTP responses; remove
+                      it, and send Cache-Control: stale-if-error'
+                    rule: '!has(self.staleIfError) || !has(self.http)'
+                  - fieldPath: .staleIfError
+                    message: staleIfError requires strategy CacheAside or WriteThrough,
+                      and stampedeProtection.mode Lock or None; change them, or remove
+                      staleIfError
+                    rule: '!has(self.staleIfError) || (self.strategy in [''CacheAside'',
+                      ''WriteThrough''] && self.stampedeProtection.mode != ''Probabilistic'')'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
@@ -988,6 +1047,8 @@ spec:
                     rejectedLoads:
                       type: integer
                     sharedLoads:
+                      type: integer
+                    staleReads:
                       type: integer
                     stampedesAverted:
                       type: integer
@@ -1825,6 +1886,61 @@ spec:
                       required:
                       - threshold
                       type: object
+                    staleIfError:
+                      description: 'Reloads a value after freshFor, and serves the
+                        stored value until ttl while the origin fails. Requires version
+                        1.2.0 of the library or sidecar; older versions serve values
+                        until ttl. Default: values are fresh until ttl.'
+                      properties:
+                        answers:
+                          description: 'Fully qualified names of Java exceptions that
+                            are answers of the origin, such as a denied access. They
+                            reach the caller and remove the stored value. Subclasses
+                            and causes also match. Default: none.'
+                          items:
+                            type: string
+                          maxItems: 32
+                          type: array
+                        freshFor:
+                          description: How long a value is fresh. A later read reloads
+                            it. Must be shorter than ttl.
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                        retryAfter:
+                          default: 5s
+                          description: 'How long an instance does not reload a stale
+                            value after a failed load. Default: 5s.'
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 100ms, such as 500ms,
+                              10s or 5m (m is minutes, ms milliseconds)
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('100ms')
+                      required:
+                      - freshFor
+                      type: object
                     stampedeProtection:
                       default: {}
                       description: Protection against many callers loading the same
@@ -2128,6 +2244,22 @@ spec:
                       remove it, or set http
                     rule: has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders)
                       || !self.tags.forwardHeaders
+                  - fieldPath: .staleIfError.freshFor
+                    message: staleIfError.freshFor must be shorter than ttl, which
+                      also ends stale values; lower freshFor, or raise ttl
+                    rule: '!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
+                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.staleIfError.freshFor)
+                      < duration(self.ttl)'
+                  - fieldPath: .staleIfError
+                    message: 'staleIfError does not apply to HTTP responses; remove
+                      it, and send Cache-Control: stale-if-error'
+                    rule: '!has(self.staleIfError) || !has(self.http)'
+                  - fieldPath: .staleIfError
+                    message: staleIfError requires strategy CacheAside or WriteThrough,
+                      and stampedeProtection.mode Lock or None; change them, or remove
+                      staleIfError
+                    rule: '!has(self.staleIfError) || (self.strategy in [''CacheAside'',
+                      ''WriteThrough''] && self.stampedeProtection.mode != ''Probabilistic'')'
                 description: 'Caches by name. Names are case-sensitive, and part of
                   the Redis key: <keyPrefix><cache>:{<key>}. Default: none.'
                 maxProperties: 64
@@ -2735,6 +2867,10 @@ spec:
                       description: Number of misses that shared a load within their
                         instance in the minute before lastReported, for example while
                         Redis was unavailable. Rounded to two significant digits.
+                      type: integer
+                    staleReads:
+                      description: Number of reads that got a stale value in the minute
+                        before lastReported, rounded to two significant digits.
                       type: integer
                     stampedesAverted:
                       description: Number of misses that waited for another caller's

@@ -970,6 +970,8 @@ spec:
                       type: integer
                     sharedLoads:
                       type: integer
+                    staleReads:
+                      type: integer
                     stampedesAverted:
                       type: integer
                   required:
@@ -2687,6 +2689,10 @@ spec:
                       description: Number of misses that shared a load within their
                         instance in the minute before lastReported, for example while
                         Redis was unavailable. Rounded to two significant digits.
+                      type: integer
+                    staleReads:
+                      description: Number of reads that got a stale value in the minute
+                        before lastReported, rounded to two significant digits.
                       type: integer
                     stampedesAverted:
                       description: Number of misses that waited for another caller's

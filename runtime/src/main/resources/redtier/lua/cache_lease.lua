@@ -8,7 +8,9 @@
 --       caller rebuilds or writes, whose value is to be waited for | {3} the origin is being written: the caller may load, and
 --       not store | {4} value found, but it is longer
 -- Safe to repeat: an owner that asks again still has its lease.
-local hash = ARGV[4] == 'h'
+local hash = string.sub(ARGV[4], 1, 1) == 'h'
+-- The type may be followed by the first bytes of a stale value, which then counts as absent.
+local stale = #ARGV[4] > 1 and string.sub(ARGV[4], 2)
 -- A value of the other type was written under another policy. It is as good as absent: storing replaces it.
 local head
 if hash then
@@ -16,7 +18,7 @@ if hash then
 else
   head = redis.pcall('GET', KEYS[1])
 end
-if type(head) == 'string' then
+if type(head) == 'string' and not (stale and string.sub(head, 1, #stale) == stale) then
   local generation = 0
   local stamp = string.byte(head)
   if (stamp == 1 or stamp == 2) and #head >= 21 then

@@ -19,8 +19,8 @@ public record Lookup<T>(T value, Source source) {
         /** The value, or the item's absence, came from the near cache of this process. */
         NEAR_HIT,
         /**
-         * The value came from the near cache and may be outdated, because Redis is unavailable or the load was
-         * rejected.
+         * The value may be outdated, because Redis is unavailable or the load was rejected. With {@code staleIfError},
+         * also because a load has failed or another caller is reloading the value.
          */
         STALE,
         /** The loader returned the value. It was stored, unless it is too large or was invalidated during the load. */

@@ -67,6 +67,7 @@ class CacheHistoriesIT {
         private final AtomicInteger completed = new AtomicInteger();
 
         private volatile long current;
+        private volatile boolean failing;
 
         private final int padding;
 
@@ -104,6 +105,7 @@ class CacheHistoriesIT {
             without protection | "ttl": "1h", "stampedeProtection": {"mode": "None"}
             probabilistic      | "ttl": "100ms", "stampedeProtection": {"mode": "Probabilistic", "beta": 10}
             refresh ahead      | "ttl": "100ms", "strategy": "RefreshAhead", "refreshAhead": {"threshold": "50ms"}
+            stale if error     | "ttl": "1h", "staleIfError": {"freshFor": "5ms", "retryAfter": "2ms"}
             """)
     void noReadIsOlderThanACompletedChange(String name, String cache) throws Exception {
         if (Boolean.getBoolean("histories.slowLink")) {
@@ -130,6 +132,7 @@ class CacheHistoriesIT {
         List<Thing> things = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
             things.add(new Thing(padding));
+            things.get(i).failing = cache.contains("staleIfError");
         }
         Queue<String> violations = new ConcurrentLinkedQueue<>();
         AtomicLong hits = new AtomicLong();
@@ -144,7 +147,11 @@ class CacheHistoriesIT {
                 workers.add(executor.submit(() -> {
                     for (int call = 0; call < calls; call++) {
                         int key = ThreadLocalRandom.current().nextInt(KEYS);
-                        act(versions, Integer.toString(key), things.get(key), violations, hits);
+                        try {
+                            act(versions, Integer.toString(key), things.get(key), violations, hits);
+                        } catch (OriginDown e) {
+                            // The key had no stored value.
+                        }
                     }
                 }));
             }
@@ -261,6 +268,9 @@ class CacheHistoriesIT {
         CacheLoader<String> loader = id -> {
             long read = thing.current;
             dawdle();
+            if (thing.failing && ThreadLocalRandom.current().nextInt(3) == 0) {
+                throw new OriginDown();
+            }
             return thing.text(read);
         };
         Lookup<String> found = dice <= 6
@@ -308,6 +318,8 @@ class CacheHistoriesIT {
     private static void dawdle() {
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(2_000_000));
     }
+
+    private static final class OriginDown extends RuntimeException {}
 
     /** The connection to the origin broke after it had committed. */
     private static final class Unsure extends RuntimeException {}

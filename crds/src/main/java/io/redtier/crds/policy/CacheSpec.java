@@ -66,6 +66,22 @@ import lombok.Data;
         value = "has(self.http) || !has(self.tags) || !has(self.tags.forwardHeaders) || !self.tags.forwardHeaders",
         message = "tags.forwardHeaders applies only to a cache of HTTP responses; remove it, or set http",
         fieldPath = ".tags.forwardHeaders")
+@ValidationRule(
+        value =
+                "!has(self.staleIfError) || !self.staleIfError.freshFor.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.ttl.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.staleIfError.freshFor) < duration(self.ttl)",
+        message =
+                "staleIfError.freshFor must be shorter than ttl, which also ends stale values; lower freshFor, or raise ttl",
+        fieldPath = ".staleIfError.freshFor")
+@ValidationRule(
+        value = "!has(self.staleIfError) || !has(self.http)",
+        message = "staleIfError does not apply to HTTP responses; remove it, and send Cache-Control: stale-if-error",
+        fieldPath = ".staleIfError")
+@ValidationRule(
+        value =
+                "!has(self.staleIfError) || (self.strategy in ['CacheAside', 'WriteThrough'] && self.stampedeProtection.mode != 'Probabilistic')",
+        message =
+                "staleIfError requires strategy CacheAside or WriteThrough, and stampedeProtection.mode Lock or None; change them, or remove staleIfError",
+        fieldPath = ".staleIfError")
 @Data
 public class CacheSpec {
 
@@ -115,6 +131,11 @@ public class CacheSpec {
             "Bounds the loads that each instance runs at a time, to protect the database when the cache does not help. Requires"
                     + " version 1.1.0 of the library or sidecar. Default: no bound.")
     private LoadLimit loadLimit;
+
+    @JsonPropertyDescription(
+            "Reloads a value after freshFor, and serves the stored value until ttl while the origin fails. Requires version"
+                    + " 1.2.0 of the library or sidecar; older versions serve values until ttl. Default: values are fresh until ttl.")
+    private StaleIfError staleIfError;
 
     @JsonPropertyDescription("How values are stored.")
     @Default("{}")

@@ -45,6 +45,10 @@ public class CacheStatus {
     private Long rejectedLoads;
 
     @JsonPropertyDescription(
+            "Number of reads that got a stale value in the minute before lastReported, rounded to two significant digits.")
+    private Long staleReads;
+
+    @JsonPropertyDescription(
             "Up to five keys with the most reads in the minute before lastReported. Omitted with reportTopKeys: false.")
     private List<HotKey> hotKeys;
 

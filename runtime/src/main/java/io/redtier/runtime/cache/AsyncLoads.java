@@ -29,7 +29,7 @@ final class AsyncLoads {
 
     /** Gets the value of a miss. A caller that need not wait continues in the calling thread. */
     <T> CompletableFuture<Lookup<T>> load(Miss<T> miss, Supplier<Next<T>> first, AsyncCacheLoader<? extends T> loader) {
-        return new Run<>(miss, load -> lead(miss, load, loader), Function.<Lookup<T>>identity()).start(first);
+        return new Run<>(miss, load -> lead(miss, load, loader), Function.<Lookup<T>>identity()).run(first);
     }
 
     /** As {@link #load}, for a caller that gets a lease and runs the load itself. */
@@ -39,7 +39,7 @@ final class AsyncLoads {
                         load -> CompletableFuture.completedFuture(
                                 new Claim<>(null, ClaimedLease.of(miss, load, false))),
                         found -> new Claim<>(new Found<>(found.value(), found.source(), false), null))
-                .start(first);
+                .run(first);
     }
 
     /** Carries out the turns of one miss. */
@@ -55,7 +55,22 @@ final class AsyncLoads {
             this.found = found;
         }
 
-        CompletableFuture<R> start(Supplier<Next<T>> step) {
+        CompletableFuture<R> run(Supplier<Next<T>> first) {
+            return start(first)
+                    .exceptionallyCompose(failure -> miss.servesStaleAfter(AsyncOperations.cause(failure))
+                            ? staleOr(failure)
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        private CompletableFuture<R> staleOr(Throwable failure) {
+            return miss.stale()
+                    .read(operations)
+                    .thenCompose(last -> last == null
+                            ? CompletableFuture.failedFuture(failure)
+                            : CompletableFuture.completedFuture(found.apply(last)));
+        }
+
+        private CompletableFuture<R> start(Supplier<Next<T>> step) {
             Next<T> next;
             try {
                 next = step.get();
@@ -127,10 +142,15 @@ final class AsyncLoads {
                             miss.share(load, value, stored);
                             return miss.loaded(value);
                         }))
-                .exceptionallyCompose(failure -> release(miss).thenCompose(released -> {
-                    load.fail(AsyncOperations.cause(failure));
-                    return CompletableFuture.failedFuture(AsyncOperations.cause(failure));
-                }));
+                .exceptionallyCompose(failure -> endFailed(miss, AsyncOperations.cause(failure))
+                        .thenCompose(released -> {
+                            load.fail(AsyncOperations.cause(failure));
+                            return CompletableFuture.failedFuture(AsyncOperations.cause(failure));
+                        }));
+    }
+
+    private <T> CompletableFuture<?> endFailed(Miss<T> miss, Throwable failure) {
+        return miss.failed(failure) ? write(miss.lease(), null) : release(miss);
     }
 
     /** The loader's value, or its failure, among the callbacks: its own thread may be one that must not be held up. */
@@ -155,13 +175,18 @@ final class AsyncLoads {
 
     /** Gives whether the value is stored. */
     private <T> CompletableFuture<Boolean> store(Miss<T> miss, T value, long nanos) {
-        if (!miss.granted()) {
+        if (!miss.writes()) {
             return CompletableFuture.completedFuture(false);
         }
         LeasedLoad<T> load = miss.lease();
         CacheSnapshot<T> snapshot = load.snapshot();
         EncodedEntry<T> encoded = load.item(
                 value, snapshot.meters().loaded(nanos), snapshot.policy().ttl());
+        return write(load, encoded);
+    }
+
+    /** @param encoded null deletes the previous value */
+    private <T> CompletableFuture<Boolean> write(LeasedLoad<T> load, EncodedEntry<T> encoded) {
         CacheStore store = load.store();
         return store.eval(
                         operations.calls(),
@@ -171,7 +196,7 @@ final class AsyncLoads {
                                 : store.storeCall(load.owner(), encoded.parts(), encoded.ttl()))
                 .handle((reply, failure) -> {
                     if (failure != null) {
-                        load.notStored(failure);
+                        load.notStored(encoded, failure);
                     }
                     return failure == null && load.stored(encoded, ScriptValues.isOne(reply));
                 });

@@ -67,6 +67,11 @@ final class BulkLeases<T> {
         return byKey;
     }
 
+    /** Deletes the stale value of a key. */
+    void remove(String key) {
+        new LeasedLoad<>(snapshot, key, stores.get(key), owner, version, marks.get(key)).remove();
+    }
+
     boolean holds(String key) {
         return held.contains(key);
     }
@@ -77,7 +82,9 @@ final class BulkLeases<T> {
 
     /** Stores the loaded values whose leases are held, and counts the load. */
     void store(Collection<String> keys, Map<String, T> values, long loadNanos) {
-        List<String> storable = keys.stream().filter(held::contains).toList();
+        List<String> storable = keys.stream()
+                .filter(key -> holds(key) || stores.get(key).reloads())
+                .toList();
         if (storable.isEmpty()) {
             return;
         }
@@ -89,6 +96,8 @@ final class BulkLeases<T> {
                     snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
             if (encoded != null) {
                 toStore.put(key, encoded);
+            } else if (stores.get(key).reloads()) {
+                remove(key);
             }
         }
         held.removeAll(toStore.keySet());

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ final class BulkRead<T> {
     private final Set<String> unreachable = new HashSet<>();
 
     private BulkLeases<T> leases;
+    private BulkReloads<T> reloads;
     private final CacheVersion version;
 
     BulkRead(CacheSnapshot<T> snapshot, Refresher refresher, BulkCacheLoader<? extends T> loader) {
@@ -132,6 +134,7 @@ final class BulkRead<T> {
 
     private void loadMissing() {
         leases = new BulkLeases<>(snapshot, stores, marks, version);
+        reloads = new BulkReloads<>(snapshot, stores);
         AtomicBoolean delayed = new AtomicBoolean();
         Runnable countDelay = () -> snapshot.meters().count(Event.WAIT, delayed.getAndSet(true) ? 0 : 1);
         try (BulkWait wait = snapshot.origin().loads().bulk(caller, countDelay)) {
@@ -148,6 +151,11 @@ final class BulkRead<T> {
                     alone = carryOut(turns, wait);
                 }
             }
+        } catch (RuntimeException e) {
+            if (missing().isEmpty()) {
+                throw e;
+            }
+            missing().forEach(key -> found.put(key, reloads.lastGood(key, e)));
         } finally {
             leases.release();
         }
@@ -185,7 +193,7 @@ final class BulkRead<T> {
         try {
             take(stored.keySet(), key -> FoundValue.copy(stored.get(key), snapshot, stores.get(key)));
             acquire(asks.keySet(), (key, turn) -> asks.remove(key).finish(turn))
-                    .forEach((key, answer) -> wait.expect(key, asks.remove(key).reply(answer)));
+                    .forEach((key, answer) -> wait.expect(key, reply(key, asks.remove(key), answer)));
         } catch (RedisUnavailableException e) {
             // Only one of several Redis nodes may be down, so callers that would fail ask for themselves.
             boolean passedOn = snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
@@ -198,6 +206,15 @@ final class BulkRead<T> {
         return alone;
     }
 
+    private CompletableFuture<Turn> reply(String key, Turn.Ask ask, LeaseAnswer answer) {
+        if (!reloads.contains(key)) {
+            return ask.reply(answer);
+        }
+        // Other callers get the stale value, and must not wait for this load.
+        ask.finish(null);
+        return CompletableFuture.completedFuture(Turn.ALONE);
+    }
+
     /** Requests leases, and takes the values that were stored meanwhile. Returns the answers for the other keys. */
     private Map<String, LeaseAnswer> acquire(Collection<String> keys, BiConsumer<String, Turn> onFound) {
         Map<String, LeaseAnswer> answers = new LinkedHashMap<>();
@@ -208,10 +225,7 @@ final class BulkRead<T> {
                 Map<String, LeaseReply> replies =
                         leases.acquire(open.subList(from, Math.min(open.size(), from + batch)));
                 replies.forEach((key, reply) -> answers.compute(key, (same, earlier) -> reply.answer()));
-                take(
-                                replies.keySet(),
-                                key -> snapshot.decode(
-                                        stores.get(key), replies.get(key).parts()))
+                take(replies.keySet(), key -> reloads.value(key, replies.get(key)))
                         .forEach(entry -> onFound.accept(
                                 entry.key(),
                                 new Turn.Found(new FoundValue(
@@ -221,6 +235,7 @@ final class BulkRead<T> {
                     .filter(key -> found.get(key) == null && !answers.containsKey(key))
                     .toList();
         }
+        answers.keySet().removeIf(key -> found.get(key) != null);
         return answers;
     }
 
@@ -230,14 +245,23 @@ final class BulkRead<T> {
                 .map(key -> new FetchedEntry<>(key, stores.get(key), marks.get(key), values.apply(key)))
                 .filter(entry -> entry.value() != null)
                 .toList();
-        fetched.forEach(entry -> found.put(entry.key(), snapshot.averted(entry.value())));
-        FetchedEntry.keepNear(snapshot, fetched);
+        fetched.forEach(entry -> found.put(
+                entry.key(),
+                snapshot.isStale(entry.value().metadata())
+                        ? reloads.stale(entry.key()).serve(entry.value())
+                        : snapshot.averted(entry.value())));
+        FetchedEntry.keepNear(
+                snapshot,
+                fetched.stream()
+                        .filter(entry -> found.get(entry.key()).source() != Source.STALE)
+                        .toList());
         return fetched;
     }
 
     /** Loads all keys that are still missing. */
     private void load(BulkWait wait, boolean waited) {
-        CompletableFuture<Turn> start = wait.load(Set.copyOf(missing()));
+        CompletableFuture<Turn> start = wait.load(
+                missing().stream().filter(key -> !reloads.contains(key)).collect(Collectors.toSet()));
         boolean renews = waited || !start.isDone();
         Turn turn = snapshot.origin().loads().await(start, caller);
         if (!(turn instanceof Load load)) {
@@ -253,6 +277,9 @@ final class BulkRead<T> {
                     renewLeases();
                 }
                 query(missing(), load);
+            } catch (RuntimeException e) {
+                reloads.failed(missing(), e, leases);
+                throw e;
             } finally {
                 load.freeSlot();
                 leases.release();

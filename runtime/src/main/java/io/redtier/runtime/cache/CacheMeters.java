@@ -85,7 +85,7 @@ final class CacheMeters {
         NEGATIVE_HIT,
         /** From the memory of this process. */
         NEAR_HIT,
-        /** From the memory of this process, since Redis was unavailable. */
+        /** An old value, because Redis or the origin was unavailable, or another caller was reloading it. */
         STALE,
         /** A loader was called for a miss or a refresh. */
         LOAD,
@@ -130,6 +130,11 @@ final class CacheMeters {
     /** Counts a result that was not cached, and reports the reason. */
     void notCached(Event event, String reason) {
         count(event);
+        report(reason);
+    }
+
+    /** Logs a problem once, and reports it for the policy's status. */
+    void report(String reason) {
         reasons.add(cache, reason);
     }
 

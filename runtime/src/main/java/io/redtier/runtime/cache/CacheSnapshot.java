@@ -83,7 +83,8 @@ record CacheSnapshot<T>(
                 channel(),
                 near == null ? NOWHERE : InvalidationListener.keyMessage(name, key),
                 tagging.log(),
-                pending.hides(key));
+                pending.hides(key),
+                null);
     }
 
     /** Returns the same cache for a caller whose values also get these tags. */
@@ -174,12 +175,32 @@ record CacheSnapshot<T>(
     }
 
     /**
-     * Decodes an entry; null if it is absent, invalidated, or unreadable: then it is deleted for a new
+     * Decodes an entry; null if it is absent, stale, invalidated, or unreadable: then it is deleted for a new
      * load.
      */
     Decoded<T> decode(CacheStore store, List<byte[]> parts) {
+        return unlessStale(decodeAnyAge(store, parts));
+    }
+
+    private Decoded<T> unlessStale(Decoded<T> found) {
+        return found == null || isStale(found.metadata()) ? null : found;
+    }
+
+    /** Returns whether a value is older than {@code staleIfError.freshFor}. */
+    boolean isStale(EntryMetadata metadata) {
+        return freshMillis(metadata) == 0;
+    }
+
+    long freshMillis(EntryMetadata metadata) {
+        return policy.staleIfError() == null
+                ? Long.MAX_VALUE
+                : metadata.freshMillis(policy.staleIfError().freshFor().toMillis(), clock.millis());
+    }
+
+    /** As {@link #decode}, but also returns a stale value. */
+    Decoded<T> decodeAnyAge(CacheStore store, List<byte[]> parts) {
         try {
-            return decodeOrFail(store, parts);
+            return decodeValid(store, parts);
         } catch (IOException e) {
             LOG.warn("cache \"{}\" discards a stored value: {}", name, e.getMessage());
             store.invalidate();
@@ -189,6 +210,10 @@ record CacheSnapshot<T>(
 
     /** As {@link #decode}, but fails for an unreadable entry, and so never calls Redis. */
     Decoded<T> decodeOrFail(CacheStore store, List<byte[]> parts) throws IOException {
+        return unlessStale(decodeValid(store, parts));
+    }
+
+    private Decoded<T> decodeValid(CacheStore store, List<byte[]> parts) throws IOException {
         Decoded<T> decoded = TaggedFormat.decode(codec, parts);
         if (decoded != null && decoded.value() instanceof CacheSteps.Marker && tagging.isEnabled()) {
             return decoded.metadata().generation() < generations.current() ? null : decoded;
@@ -285,7 +310,12 @@ record CacheSnapshot<T>(
     /** Puts a value that was just stored into the near cache. */
     void keepNear(String key, NearCache.Mark mark, EncodedEntry<T> stored) {
         if (near != null) {
-            near.put(key, mark, stored.value(), stored.ttl());
+            near.put(
+                    key,
+                    mark,
+                    stored.value(),
+                    stored.ttl(),
+                    freshMillis(stored.value().metadata()));
         }
     }
 

@@ -110,6 +110,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         NearCache<T> near = sameLocation
                         && Objects.equals(previous.tagging().log(), tagLog)
                         && previous.near() != null
+                        && Objects.equals(previous.policy().staleIfError(), policy.staleIfError())
                         && Objects.equals(previous.policy().nearCache(), policy.nearCache())
                         && previous.policy().onRedisFailure().equals(policy.onRedisFailure())
                 ? previous.near()

@@ -13,9 +13,11 @@ import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.tag.TagLog;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +32,7 @@ import java.util.concurrent.TimeUnit;
  * @param message  invalidates this entry
  * @param tagLog   null if the cache has no tags
  * @param outdated whether an invalidation was pending before the entry was read, so that its value counts as absent
+ * @param staleHead the first bytes of the stale value that the caller reloads; null if there is none
  */
 record CacheStore(
         RedisConnection redis,
@@ -38,7 +41,8 @@ record CacheStore(
         String channel,
         String message,
         TagLog tagLog,
-        boolean outdated) {
+        boolean outdated,
+        byte[] staleHead) {
     static final Script LEASE = Script.load("cache_lease");
     static final Script STORE = Script.load("cache_store");
     static final Script INVALIDATE = Script.load("cache_invalidate");
@@ -89,6 +93,34 @@ record CacheStore(
         }
     }
 
+    /** Returns this entry for a caller that needs the lease to replace a stale value. */
+    CacheStore reloading(List<byte[]> stale) {
+        byte[] head = stale.get(TaggedFormat.headIndex(stale));
+        return new CacheStore(
+                redis,
+                hash,
+                valueKey,
+                channel,
+                message,
+                tagLog,
+                outdated,
+                Arrays.copyOf(head, Math.min(head.length, EntryMetadata.LENGTH)));
+    }
+
+    boolean reloads() {
+        return staleHead != null;
+    }
+
+    private byte[] typeAndStaleHead() {
+        byte[] type = bytes(hash ? "h" : "s");
+        return reloads()
+                ? ByteBuffer.allocate(1 + staleHead.length)
+                        .put(type)
+                        .put(staleHead)
+                        .array()
+                : type;
+    }
+
     /** @param generation values of an earlier one count as absent */
     LeaseReply takeLease(String owner, Duration lease, boolean exclusive, long generation) {
         return LeaseReply.of(eval(LEASE, leaseCall(owner, lease, exclusive, generation, Long.MAX_VALUE)));
@@ -99,8 +131,8 @@ record CacheStore(
         List<byte[]> arguments = new ArrayList<>(List.of(
                 bytes(owner),
                 bytes(lease.toMillis()),
-                bytes(exclusive ? "1" : "0"),
-                bytes(hash ? "h" : "s"),
+                bytes(exclusive || reloads() ? "1" : "0"),
+                typeAndStaleHead(),
                 bytes(outdated ? Long.MAX_VALUE : generation),
                 bytes(longest)));
         if (tagLog != null) {
@@ -145,7 +177,8 @@ record CacheStore(
     }
 
     ScriptBatch.Call removeCall(String owner) {
-        return storeCall(owner, channel, List.of(), Duration.ZERO);
+        // A stale value must also be removed by a load that has outlasted its lease.
+        return storeCall(reloads() ? NOBODY : owner, channel, List.of(), Duration.ZERO);
     }
 
     ScriptBatch.Call storeCall(String owner, List<byte[]> parts, Duration ttl) {

@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheLease;
+import io.redtier.runtime.Lookup;
 import io.redtier.runtime.load.Load;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,7 +22,7 @@ public final class ClaimedLease<T> implements CacheLease<T> {
     /** @param background whether no caller waits for the value, so that the load counts as a refresh */
     static <T> ClaimedLease<T> of(Miss<T> miss, Load load, boolean background) {
         load.expireAfterLease();
-        if (!miss.granted()) {
+        if (!miss.writes()) {
             miss.origin().meters().count(CacheMeters.Event.BYPASS);
             return new ClaimedLease<>(miss, load, null);
         }
@@ -62,11 +63,31 @@ public final class ClaimedLease<T> implements CacheLease<T> {
 
     /** As {@link #release}, for a load that failed. Callers that have shared two failed loads get this failure. */
     public void fail(RuntimeException cause) {
+        if (miss.failed(cause)) {
+            removeStale();
+        }
         end(() -> load.fail(cause));
     }
 
-    /** As {@link #release}, for a value that cannot be passed on. The waiting callers then run their own loads. */
+    /** Returns the stored value that {@code staleIfError} allows after {@link #fail}, or null. */
+    public Lookup<T> lastGood() {
+        return reloads() ? miss.stale().read() : null;
+    }
+
+    /** Returns whether the load replaces a stale value. */
+    public boolean reloads() {
+        return miss.reloads();
+    }
+
+    private void removeStale() {
+        if (reloads() && miss.writes()) {
+            miss.lease().remove();
+        }
+    }
+
+    /** As {@link #release}, for a value that cannot be passed on. It removes a stale value, and the waiting callers run their own loads. */
     public void releaseUnshared() {
+        removeStale();
         end(() -> {
             load.stopSharing();
             load.abandon();

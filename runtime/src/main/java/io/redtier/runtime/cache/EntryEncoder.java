@@ -84,11 +84,14 @@ final class EntryEncoder {
         }
         long generation = marker ? cache.generations().currentWithoutTags() : version.generation();
         boolean early = !cache.codec().isAbsence(value) && EarlyRefresh.isWanted(cache.policy());
+        boolean dated = cache.policy().staleIfError() != null;
         // A near cache must know when the value expires.
-        boolean timed = early || cache.near() != null;
+        boolean timed = dated || early || cache.near() != null;
         int timing = shortened ? EarlyRefresh.timing(cache.policy(), loadMillis, ttl) : loadMillis;
-        EntryMetadata metadata = new EntryMetadata(
-                generation, timed ? cache.clock().millis() + ttl.toMillis() : 0, early ? timing : 0, tags);
+        EntryMetadata metadata = dated
+                ? EntryMetadata.dated(generation, cache.clock().millis(), ttl.toMillis(), tags)
+                : new EntryMetadata(
+                        generation, timed ? cache.clock().millis() + ttl.toMillis() : 0, early ? timing : 0, tags);
         try {
             List<byte[]> parts = TaggedFormat.encode(
                     cache.codec(), value, metadata, cache.policy().storage());

@@ -21,8 +21,30 @@ record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags 
     /** First byte of an entry that only readers of labels may use, see {@link LabeledCodec}. */
     private static final byte LABELED_MARK = 2;
 
+    /** With the bits 10 at its top, {@code loadMillis} holds the value's TTL in its lowest 29 bits. */
+    private static final int HAS_TTL = 0b10 << 30;
+
+    private static final int IN_SECONDS = 1 << 29;
+
     EntryMetadata(long generation, long expiresAt, int loadMillis) {
         this(generation, expiresAt, loadMillis, null);
+    }
+
+    /** Returns metadata that tell the age of a value. */
+    static EntryMetadata dated(long generation, long now, long ttlMillis, EntryTags tags) {
+        int ttl = (int) (ttlMillis < IN_SECONDS ? ttlMillis : IN_SECONDS | Math.min(ttlMillis / 1000, IN_SECONDS - 1));
+        return new EntryMetadata(generation, now + millis(ttl), HAS_TTL | ttl, tags);
+    }
+
+    private static long millis(int ttl) {
+        return (ttl & (IN_SECONDS - 1)) * ((ttl & IN_SECONDS) == 0 ? 1L : 1000L);
+    }
+
+    /** Returns for how many more ms a value is fresh; 0 if it is stale, or if its age is unknown. */
+    long freshMillis(long freshFor, long now) {
+        return (loadMillis & (0b11 << 30)) == HAS_TTL
+                ? Math.max(0, expiresAt - millis(loadMillis) + freshFor - now)
+                : 0;
     }
 
     static boolean isAtStartOf(byte[] stored) {

@@ -33,7 +33,12 @@ record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decode
             if (expiresAt == 0) {
                 withoutExpiry.add(entry);
             } else {
-                near.put(entry.key(), entry.mark(), entry.value(), Duration.ofMillis(expiresAt - now));
+                near.put(
+                        entry.key(),
+                        entry.mark(),
+                        entry.value(),
+                        Duration.ofMillis(expiresAt - now),
+                        snapshot.freshMillis(entry.value().metadata()));
             }
         }
         try {

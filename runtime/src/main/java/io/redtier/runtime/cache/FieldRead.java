@@ -43,7 +43,7 @@ record FieldRead<T>(CacheSnapshot<T> snapshot, ValueCodec<T> codec, Refresher re
             LOG.debug("cache \"{}\" could not read a field", snapshot.name(), e);
             return null;
         }
-        if (head == null || !snapshot.accepts(store, head.metadata())) {
+        if (head == null || !snapshot.accepts(store, head.metadata()) || snapshot.isStale(head.metadata())) {
             return null;
         }
         snapshot.hotKeys().read(key);

@@ -17,6 +17,6 @@ record FoundValue(List<byte[]> parts, EntryCodec<?> codec, Decoded<?> decoded) {
         // Raw JSON is immutable.
         return found.decoded.value() instanceof RawJson && found.codec.equals(snapshot.codec())
                 ? (Decoded<T>) found.decoded
-                : snapshot.decode(store, found.parts);
+                : snapshot.decodeAnyAge(store, found.parts);
     }
 }

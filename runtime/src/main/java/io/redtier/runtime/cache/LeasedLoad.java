@@ -2,9 +2,11 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +53,11 @@ record LeasedLoad<T>(
         return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark);
     }
 
+    /** Returns the same load as the replacement of a stale value. */
+    LeasedLoad<T> reloading(List<byte[]> stale) {
+        return new LeasedLoad<>(snapshot, key, store.reloading(stale), owner, version, mark);
+    }
+
     /** Tries once to get the lease. */
     CacheStore.LeaseReply tryAcquire() {
         return store.takeLease(
@@ -79,7 +86,15 @@ record LeasedLoad<T>(
      * @return whether the value is stored; not if the lease has expired or Redis is unavailable
      */
     boolean store(T value, int loadMillis, Duration atMost) {
-        EncodedEntry<T> encoded = item(value, loadMillis, atMost);
+        return write(item(value, loadMillis, atMost));
+    }
+
+    /** Deletes the previous value, and releases the lease. */
+    void remove() {
+        uninterrupted(() -> write(null));
+    }
+
+    private boolean write(EncodedEntry<T> encoded) {
         try {
             return stored(
                     encoded,
@@ -87,7 +102,7 @@ record LeasedLoad<T>(
                             ? store.removeUnderLease(owner)
                             : store.storeUnderLease(owner, encoded.parts(), encoded.ttl()));
         } catch (RedisUnavailableException e) {
-            notStored(e);
+            notStored(encoded, e);
             return false;
         }
     }
@@ -112,6 +127,14 @@ record LeasedLoad<T>(
             snapshot.meters().count(Event.DISCARDED);
         }
         return held;
+    }
+
+    /** @param encoded null if the previous value was to be deleted, which is repeated later for a stale one */
+    void notStored(EncodedEntry<T> encoded, Throwable cause) {
+        if (encoded == null && store.reloads()) {
+            snapshot.pending().add(snapshot.policy(), Target.keys(List.of(key)), null);
+        }
+        notStored(cause);
     }
 
     void notStored(Throwable cause) {

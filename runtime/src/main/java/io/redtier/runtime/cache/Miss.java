@@ -9,6 +9,7 @@ import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,6 +34,9 @@ final class Miss<T> {
 
     private boolean granted;
     private volatile boolean delayed;
+
+    /** The stale entry that this caller reloads, or null. */
+    private List<byte[]> staleParts;
 
     /** How a miss continues: one of the two is null. */
     record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {}
@@ -86,13 +90,19 @@ final class Miss<T> {
     /** Prepares a request for the lease, with what this process now knows about invalidations. */
     LeasedLoad<T> nextAttempt() {
         lease = LeasedLoad.of(snapshot, key, lease == null ? CacheSnapshot.newOwner() : lease.owner());
+        if (reloads()) {
+            lease = lease.reloading(staleParts);
+        }
         return lease;
     }
 
     /** Begins the wait, and asks Redis in the caller's thread unless another caller does. */
     Next<T> joinAndAsk() {
         Next<T> next = join();
-        return next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
+        if (next.turn().getNow(null) instanceof Turn.Ask ask) {
+            next = ask(ask);
+        }
+        return reloads() && next.result() == null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
     }
 
     private Next<T> ask(Turn.Ask ask) {
@@ -115,7 +125,17 @@ final class Miss<T> {
         }
         if (found != null) {
             ask.finish(new Turn.Found(new FoundValue(reply.parts(), snapshot.codec(), found)));
+            if (snapshot.isStale(found.metadata()) && !stale().isPaused()) {
+                staleParts = reply.parts();
+                return new Next<>(null, origin.loads().reload(caller));
+            }
             return new Next<>(hit(found), null);
+        }
+        if (reloads() && reply.answer() != null && (!granted || stale().isPaused())) {
+            Decoded<T> last = snapshot.decodeAnyAge(lease.store(), staleParts);
+            if (last != null) {
+                return new Next<>(stale().serve(last), null);
+            }
         }
         // Without an answer, the value was unreadable and is deleted by now, or a tag has invalidated it.
         return new Next<>(
@@ -124,7 +144,7 @@ final class Miss<T> {
 
     private Decoded<T> decode(LeaseReply reply) {
         granted = reply.granted();
-        return snapshot.decode(lease.store(), reply.parts());
+        return snapshot.decodeAnyAge(lease.store(), reply.parts());
     }
 
     /** Continues after a turn that needs no I/O. */
@@ -148,6 +168,9 @@ final class Miss<T> {
     }
 
     private Lookup<T> hit(Decoded<T> found) {
+        if (snapshot.isStale(found.metadata())) {
+            return stale().serve(found);
+        }
         snapshot.keepNear(key, lease.store(), lease.mark(), found);
         // A claim also finds absences that were cached long before.
         return delayed || found.value() != null ? snapshot.averted(found) : snapshot.hit(found);
@@ -163,6 +186,10 @@ final class Miss<T> {
             Decoded<T> found = decode(redis.get());
             if (found == null) {
                 return null;
+            }
+            if (snapshot.isStale(found.metadata())) {
+                load.decline();
+                return hit(found);
             }
             share(load, found.value(), true);
             return hit(found);
@@ -193,6 +220,12 @@ final class Miss<T> {
                 next = turn instanceof Turn.Ask ask ? ask(ask) : after(turn);
             }
             return next.result();
+        } catch (RuntimeException e) {
+            Lookup<T> last = servesStaleAfter(e) ? stale().read() : null;
+            if (last == null) {
+                throw e;
+            }
+            return last;
         } finally {
             if (granted && !leading) {
                 lease.release();
@@ -209,7 +242,7 @@ final class Miss<T> {
             long start = System.nanoTime();
             T value = load.call(() -> LoaderCalls.load(origin.cache(), key, loader));
             load.freeSlot();
-            boolean stored = granted
+            boolean stored = writes()
                     && lease.store(
                             value,
                             origin.meters().loaded(System.nanoTime() - start),
@@ -219,7 +252,9 @@ final class Miss<T> {
         } catch (Throwable e) {
             load.freeSlot();
             try {
-                if (granted) {
+                if (failed(e)) {
+                    lease.remove();
+                } else if (granted) {
                     lease.release();
                 }
             } finally {
@@ -227,6 +262,32 @@ final class Miss<T> {
             }
             throw e;
         }
+    }
+
+    boolean reloads() {
+        return staleParts != null;
+    }
+
+    /** Returns whether the result goes to Redis. A reload that has lost its lease may still have to remove the stale value. */
+    boolean writes() {
+        return granted || (reloads() && lease != null);
+    }
+
+    StaleValue<T> stale() {
+        return new StaleValue<>(snapshot, key);
+    }
+
+    boolean servesStaleAfter(Throwable failure) {
+        return reloads() && stale().replaces(failure);
+    }
+
+    /** Reports the loader's exception, and returns whether it is an answer that removes the stale value. */
+    boolean failed(Throwable failure) {
+        if (!reloads() || lease == null) {
+            return false;
+        }
+        stale().failed(failure);
+        return stale().isAnswer(failure);
     }
 
     Lookup<T> loaded(T value) {

@@ -161,6 +161,12 @@ final class NearCache<T> {
      * @param left remaining ttl in Redis
      */
     void put(String key, Mark mark, Decoded<T> read, Duration left) {
+        put(key, mark, read, left, Long.MAX_VALUE);
+    }
+
+    /** As above, for a value that becomes stale before it expires. */
+    void put(String key, Mark mark, Decoded<T> read, Duration left, long freshMillis) {
+        long freshNanos = Math.min(ttlNanos, TimeUnit.MILLISECONDS.toNanos(freshMillis));
         if (left.isNegative() || left.isZero()) {
             return;
         }
@@ -179,7 +185,7 @@ final class NearCache<T> {
                                                 read.metadata().generation(),
                                                 read.metadata().tags(),
                                                 mark.gaps(),
-                                                now + Math.min(ttlNanos, nanos(left)),
+                                                now + Math.min(freshNanos, nanos(left)),
                                                 now + Math.min(keptNanos, nanos(left))))
                                 : present);
         budget.enforce();

@@ -249,7 +249,12 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         CacheStore.LeaseReply reply = replace
                 ? load.store().takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(), Long.MAX_VALUE)
                 : load.tryAcquire();
-        Decoded<T> found = snapshot.decode(load.store(), reply.parts());
+        Decoded<T> found = snapshot.decodeAnyAge(load.store(), reply.parts());
+        if (found != null && snapshot.isStale(found.metadata())) {
+            load = load.reloading(reply.parts());
+            reply = load.tryAcquire();
+            found = snapshot.decode(load.store(), reply.parts());
+        }
         CacheLease<T> lease = reply.granted() ? new HeldLease<>(load, false, System.nanoTime(), true) : null;
         return new Asked<>(new Claim<>(found(snapshot, found), lease), reply.answer());
     }

@@ -53,6 +53,12 @@ public final class SharedLoad {
     }
 
     private static SharedLoad joined(LeasedLoad<LabeledEntry> wanted, byte[] reply) {
+        if (wanted.snapshot().policy().staleIfError() != null) {
+            wanted.snapshot()
+                    .meters()
+                    .report("staleIfError cannot serve stale values to a method without sync = true;"
+                            + " use @Cacheable(sync = true)");
+        }
         if (reply == null || reply.length == 0) {
             wanted.snapshot().meters().count(CacheMeters.Event.BYPASS);
             return NOT_STORED;
@@ -77,7 +83,10 @@ public final class SharedLoad {
     public void abandon() {
         if (load != null) {
             countLoad();
-            if (ownsLease) {
+            if (load.snapshot().policy().staleIfError() != null) {
+                // The result may have been an answer or uncacheable.
+                load.remove();
+            } else if (ownsLease) {
                 load.release();
             }
         }

@@ -21,6 +21,7 @@ final class CacheDecoder {
     /** A token of RFC 9110. */
     private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,64}");
 
+    private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\d_$.]+[.][\\p{L}\\d_$]+");
     private static final Duration MILLISECOND = Duration.ofMillis(1);
 
     private static final long MAX_ATTEMPTS = 100;
@@ -35,13 +36,14 @@ final class CacheDecoder {
         Duration ttl = node.duration("ttl", null, MILLISECOND);
         Storage storage = storage(node.object("storage"));
         NearCache nearCache = node.has("nearCache") ? nearCache(node.object("nearCache")) : null;
+        StampedeProtection protection = stampedeProtection(node.object("stampedeProtection"));
         return CacheEntry.builder(cluster, keyPrefix, ttl)
                 .policy(node.optionalText("policy", ""))
                 .strategy(strategy)
                 .ttlJitterPercent((int) node.integer("ttlJitterPercent", 0L, 0, 100))
                 .negativeTtl(node.has("negativeTtl") ? node.duration("negativeTtl", null, MILLISECOND) : null)
                 .refreshAhead(refreshAhead(node, strategy, ttl))
-                .stampedeProtection(stampedeProtection(node.object("stampedeProtection")))
+                .stampedeProtection(protection)
                 .storage(storage)
                 .nearCache(nearCache)
                 .readFrom(readFrom(node, nearCache))
@@ -57,7 +59,35 @@ final class CacheDecoder {
                                 ? new OverBudget(node.object("overBudget").size("maxValueSize", 1L << 20))
                                 : null)
                 .loadLimit(node.has("loadLimit") ? loadLimit(node.object("loadLimit")) : null)
+                .staleIfError(node.has("staleIfError") ? staleIfError(node, strategy, ttl, protection) : null)
                 .build();
+    }
+
+    private static StaleIfError staleIfError(
+            DocumentNode cache, Strategy strategy, Duration ttl, StampedeProtection protection) {
+        if (cache.has("http")) {
+            cache.error(
+                    "staleIfError",
+                    "does not apply to HTTP responses; remove it, and send Cache-Control: stale-if-error");
+        }
+        if ((strategy != Strategy.CacheAside && strategy != Strategy.WriteThrough)
+                || protection.mode() == StampedeProtection.Mode.Probabilistic) {
+            cache.error(
+                    "staleIfError",
+                    "requires strategy CacheAside or WriteThrough, and stampedeProtection.mode Lock or None;"
+                            + " change them, or remove staleIfError");
+        }
+        DocumentNode node = cache.object("staleIfError");
+        Duration freshFor = node.duration("freshFor", null, MILLISECOND);
+        if (freshFor.compareTo(ttl) >= 0) {
+            node.error("freshFor", "must be shorter than ttl, which also ends stale values; lower it, or raise ttl");
+        }
+        List<String> answers = node.texts("answers");
+        if (!answers.stream().allMatch(CLASS_NAME.asMatchPredicate())) {
+            node.error(
+                    "answers", "must contain fully qualified class names; use for example java.lang.SecurityException");
+        }
+        return new StaleIfError(freshFor, node.duration("retryAfter", Duration.ofSeconds(5), MILLISECOND), answers);
     }
 
     private static LoadLimit loadLimit(DocumentNode node) {

@@ -29,6 +29,7 @@ import java.time.Duration;
  * @param tags               whether values can carry tags; null if they cannot
  * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
  * @param loadLimit          bounds the concurrent loads of each instance; null for no bound
+ * @param staleIfError       serves the last good value while the origin fails; null if values are fresh until their ttl
  */
 public record CacheEntry(
         String cluster,
@@ -52,7 +53,56 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
         @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags,
         @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget,
-        @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit,
+        @JsonInclude(JsonInclude.Include.NON_NULL) StaleIfError staleIfError) {
+
+    /** Creates a cache whose values are fresh until their ttl. */
+    public CacheEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            Strategy strategy,
+            Duration ttl,
+            int ttlJitterPercent,
+            Duration negativeTtl,
+            RefreshAhead refreshAhead,
+            StampedeProtection stampedeProtection,
+            Storage storage,
+            NearCache nearCache,
+            ReadFrom readFrom,
+            OnRedisFailure onRedisFailure,
+            Invalidation invalidation,
+            WarmUp warmUp,
+            WriteBehind writeBehind,
+            HttpCaching http,
+            boolean suspended,
+            Tags tags,
+            OverBudget overBudget,
+            LoadLimit loadLimit) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                storage,
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                tags,
+                overBudget,
+                loadLimit,
+                null);
+    }
 
     /** Creates a cache without a load limit. */
     public CacheEntry(

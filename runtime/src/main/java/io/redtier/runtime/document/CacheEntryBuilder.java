@@ -34,6 +34,7 @@ public final class CacheEntryBuilder {
     private CacheEntry.Tags tags;
     private OverBudget overBudget;
     private LoadLimit loadLimit;
+    private StaleIfError staleIfError;
 
     CacheEntryBuilder() {}
 
@@ -59,6 +60,7 @@ public final class CacheEntryBuilder {
         tags = entry.tags();
         overBudget = entry.overBudget();
         loadLimit = entry.loadLimit();
+        staleIfError = entry.staleIfError();
     }
 
     public CacheEntryBuilder cluster(String value) {
@@ -166,6 +168,11 @@ public final class CacheEntryBuilder {
         return this;
     }
 
+    public CacheEntryBuilder staleIfError(StaleIfError value) {
+        staleIfError = value;
+        return this;
+    }
+
     public CacheEntry build() {
         Invalidation usual = strategy == Strategy.WriteThrough ? Invalidation.Update : Invalidation.Delete;
         return new CacheEntry(
@@ -189,6 +196,7 @@ public final class CacheEntryBuilder {
                 suspended,
                 tags,
                 overBudget,
-                loadLimit);
+                loadLimit,
+                staleIfError);
     }
 }

@@ -208,6 +208,7 @@ public record InstanceReport(
      * @param loadsInFlight loads that were running when the report was made
      * @param sharedLoads reads that got the outcome of another caller's load without Redis
      * @param rejectedLoads reads that the {@link LoadLimit} kept from loading
+     * @param staleReads hits that got a stale value
      */
     public record CacheCounts(
             long hits,
@@ -218,10 +219,35 @@ public record InstanceReport(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> hotKeys,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadsInFlight,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sharedLoads,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long rejectedLoads) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long rejectedLoads,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long staleReads) {
 
         public CacheCounts {
             hotKeys = hotKeys == null ? Map.of() : Map.copyOf(hotKeys);
+        }
+
+        /** Creates counts without stale reads. */
+        public CacheCounts(
+                long hits,
+                long misses,
+                long loads,
+                long stampedesAverted,
+                long withheld,
+                Map<String, Long> hotKeys,
+                long loadsInFlight,
+                long sharedLoads,
+                long rejectedLoads) {
+            this(
+                    hits,
+                    misses,
+                    loads,
+                    stampedesAverted,
+                    withheld,
+                    hotKeys,
+                    loadsInFlight,
+                    sharedLoads,
+                    rejectedLoads,
+                    0);
         }
 
         /** Creates counts without running, shared or rejected loads. */
@@ -253,7 +279,8 @@ public record InstanceReport(
                     keys,
                     loadsInFlight + other.loadsInFlight,
                     sharedLoads + other.sharedLoads,
-                    rejectedLoads + other.rejectedLoads);
+                    rejectedLoads + other.rejectedLoads,
+                    staleReads + other.staleReads);
         }
     }
 

@@ -26,6 +26,7 @@ public final class CacheLoads {
     private final Supplier<CacheEntry> policy;
     private final LoadGate gate;
     private final KeyLoads keys;
+    private final RetryPauses pauses = new RetryPauses();
 
     /** @param policy gives the cache's current policy; null if there is none */
     public CacheLoads(String cache, Supplier<CacheEntry> policy) {
@@ -39,6 +40,10 @@ public final class CacheLoads {
             CacheEntry current = policy.get();
             return current == null ? WITHOUT_POLICY : current.stampedeProtection();
         });
+    }
+
+    public RetryPauses pauses() {
+        return pauses;
     }
 
     /** Returns whether the policy has a {@code loadLimit}. */
@@ -79,6 +84,11 @@ public final class CacheLoads {
             public void finish(Turn forOthers) {}
         };
         return asks ? CompletableFuture.completedFuture(once) : load.get();
+    }
+
+    /** Returns the first turn of a caller that reloads a stale value. Other callers get that value, and do not wait. */
+    public CompletableFuture<Turn> reload(Caller caller) {
+        return unshared(true, () -> alone(caller));
     }
 
     /** As {@link #join}, for a caller that has missed several keys. */

@@ -75,13 +75,18 @@ public final class Load implements Turn {
 
     /** As {@link #fail(Throwable)}, for a query of several keys. */
     public void fail(Throwable cause, Set<String> bulkKeys) {
-        boolean interrupted = cause instanceof CancellationException
-                || cause instanceof InterruptedException
-                || cause instanceof CacheLoadException && cause.getCause() instanceof InterruptedException
-                || Thread.currentThread().isInterrupted();
+        boolean interrupted = isInterruption(cause);
         if (end()) {
             owner.ended(this, key -> interrupted ? null : new Failed(cause, bulkKeys));
         }
+    }
+
+    /** Returns whether a load was ended by its caller, and not by the origin. */
+    public static boolean isInterruption(Throwable cause) {
+        return cause instanceof CancellationException
+                || cause instanceof InterruptedException
+                || cause instanceof CacheLoadException && cause.getCause() instanceof InterruptedException
+                || Thread.currentThread().isInterrupted();
     }
 
     /** Lets the waiting callers run their own loads, because this one will have nothing for them soon. */

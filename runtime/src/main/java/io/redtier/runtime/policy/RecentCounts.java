@@ -77,7 +77,8 @@ public final class RecentCounts {
                             Map.of(),
                             0,
                             result.equals("shared") ? gain : 0,
-                            result.equals("rejected") ? gain : 0),
+                            result.equals("rejected") ? gain : 0,
+                            result.equals("stale") ? gain : 0),
                     CacheCounts::plus);
         });
         // Loads of a refresh follow no miss; a refresh under way is not counted yet.
@@ -90,7 +91,8 @@ public final class RecentCounts {
                 hotKeys(name).top(),
                 loadsInFlight(name),
                 counts.sharedLoads(),
-                counts.rejectedLoads()));
+                counts.rejectedLoads(),
+                counts.staleReads()));
         return caches;
     }
 

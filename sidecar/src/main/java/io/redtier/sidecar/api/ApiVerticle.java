@@ -99,8 +99,9 @@ public final class ApiVerticle extends AbstractVerticle {
         Leases leases = new Leases(vertx, limits.leases());
         RequestBodies bodies = new RequestBodies(limits, memory, shed);
         ByteBudget responses = new ByteBudget(limits.bodyBytes(), memory);
-        routes.addAll(new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed).routes());
-        routes.addAll(new CacheWrites(handles, leases, bodies).routes());
+        CacheReads reads = new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed);
+        routes.addAll(reads.routes());
+        routes.addAll(new CacheWrites(handles, leases, bodies, reads).routes());
         Capacity locks = new Capacity(limits.locks(), "locks that are held or awaited", shed);
         lockLeases = new LockLeases(vertx, handles, locks);
         routes.addAll(new Locks(handles, locks).routes());

@@ -264,6 +264,22 @@ final class CacheReads {
         }
     }
 
+    /** Answers a caller whose load has failed with the stored value, if {@code staleIfError} allows one. */
+    void sendLastGood(Call call, CacheEntry policy, ClaimedLease<RawJson> lease, Runnable otherwise) {
+        if (!lease.reloads()) {
+            otherwise.run();
+            return;
+        }
+        ByteBudget.Reservation memory = budget.reserve(call, policy.usualMaxValueSize());
+        call.then(memory.granted().compose(granted -> call.reading(lease::lastGood)), last -> {
+            if (last == null) {
+                otherwise.run();
+            } else {
+                send(call, new Found<>(last.value(), last.source(), false), null);
+            }
+        });
+    }
+
     private void send(Call call, Found<RawJson> found, String lease) {
         byte[] value = found.value() == null ? NULL : found.value().toBytes();
         if (value.length >= LARGE) {

@@ -3,6 +3,7 @@ package io.redtier.sidecar.api;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
+import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;
@@ -23,11 +24,13 @@ final class CacheWrites {
     private final Handles handles;
     private final Leases leases;
     private final RequestBodies bodies;
+    private final CacheReads reads;
 
     /** @param ttl null for the policy's */
     private record Write(RawJson value, List<String> tags, Duration ttl) {}
 
-    CacheWrites(Handles handles, Leases leases, RequestBodies bodies) {
+    CacheWrites(Handles handles, Leases leases, RequestBodies bodies, CacheReads reads) {
+        this.reads = reads;
         this.handles = handles;
         this.leases = leases;
         this.bodies = bodies;
@@ -37,7 +40,7 @@ final class CacheWrites {
         return List.of(
                 Route.of(HttpMethod.PUT, KEY, this::put, "lease", "ttl", "tag"),
                 Route.of(HttpMethod.DELETE, KEY, this::invalidate),
-                Route.of(HttpMethod.DELETE, KEY + "/leases/{lease}", this::release, "failed"),
+                Route.of(HttpMethod.DELETE, KEY + "/leases/{lease}", this::release, "failed", "remove"),
                 Route.of(HttpMethod.POST, "/v1/caches/{cache}/purge", this::purge),
                 Route.of(HttpMethod.POST, "/v1/tags/invalidate", this::invalidateTags));
     }
@@ -121,13 +124,22 @@ final class CacheWrites {
     }
 
     private void release(Call call) {
-        handles.valuesOf(call);
+        CacheEntry policy = handles.valuesOf(call);
         boolean failed = call.target().flag("failed", false);
+        boolean remove = call.target().flag("remove", false);
         Leases.Taken taken = leases.take(call, call.target().segments().get(6));
-        call.then(failed ? Leases.fail(call, taken.lease()) : Leases.release(call, taken.lease()), released -> {
+        ClaimedLease<RawJson> lease = (ClaimedLease<RawJson>) taken.lease();
+        Runnable ended = () -> {
             taken.checkNotExpired(call);
             call.noContent();
-        });
+        };
+        if (remove) {
+            call.then(Leases.releaseUnshared(call, lease), released -> ended.run());
+        } else if (failed) {
+            call.then(Leases.fail(call, lease), released -> reads.sendLastGood(call, policy, lease, ended));
+        } else {
+            call.then(Leases.release(call, lease), released -> ended.run());
+        }
     }
 
     private void invalidate(Call call) {

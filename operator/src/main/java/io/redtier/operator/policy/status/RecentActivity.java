@@ -141,6 +141,7 @@ final class RecentActivity {
         status.setLoadsInFlight(rounded(counts.loadsInFlight()));
         status.setSharedLoads(rounded(counts.sharedLoads()));
         status.setRejectedLoads(rounded(counts.rejectedLoads()));
+        status.setStaleReads(counts.staleReads() == 0 ? null : Long.valueOf(rounded(counts.staleReads())));
         if (topKeys && !counts.hotKeys().isEmpty()) {
             status.setHotKeys(counts.hotKeys().entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
@@ -173,6 +174,7 @@ final class RecentActivity {
                             bare.setLoadsInFlight(cache.getLoadsInFlight());
                             bare.setSharedLoads(cache.getSharedLoads());
                             bare.setRejectedLoads(cache.getRejectedLoads());
+                            bare.setStaleReads(cache.getStaleReads());
                             bare.setLastReported(cache.getLastReported());
                             return bare;
                         })

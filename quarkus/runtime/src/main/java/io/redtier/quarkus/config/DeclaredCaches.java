@@ -67,6 +67,18 @@ public interface DeclaredCaches {
         @WithName("load-limit.queue-timeout")
         Optional<String> loadLimitQueueTimeout();
 
+        /** How long a value is fresh. Afterwards it is reloaded, and served only while the origin fails. */
+        @WithName("stale-if-error.fresh-for")
+        Optional<String> staleIfErrorFreshFor();
+
+        /** How long a stale value is not reloaded after a failure. */
+        @WithName("stale-if-error.retry-after")
+        Optional<String> staleIfErrorRetryAfter();
+
+        /** Comma-separated class names of exceptions that reach the caller and remove the stored value. */
+        @WithName("stale-if-error.answers")
+        Optional<String> staleIfErrorAnswers();
+
         /** Storage format: Json or Hash. */
         @WithName("storage.format")
         Optional<String> storageFormat();

@@ -1,0 +1,99 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.load.Load;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies {@code staleIfError} to a key whose stored value is no longer fresh. Thread-safe. */
+record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
+    private static final Logger LOG = LoggerFactory.getLogger(StaleValue.class);
+    private static final int MAX_CAUSES = 16;
+
+    boolean isPaused() {
+        return snapshot.origin().loads().pauses().contains(key, snapshot.clock().millis());
+    }
+
+    /** Starts the pause if the origin has failed. Call this while the lease is held, so that no other reload starts. */
+    void failed(Throwable failure) {
+        if (replaces(failure)) {
+            LOG.debug("cache \"{}\" could not reload a stale value", snapshot.name(), failure);
+            snapshot.meters().count(CacheMeters.Event.REFRESH_FAILED);
+            snapshot.origin()
+                    .loads()
+                    .pauses()
+                    .begin(
+                            key,
+                            snapshot.clock().millis(),
+                            snapshot.policy().staleIfError().retryAfter().toMillis());
+        }
+    }
+
+    /** Returns whether the caller gets the stored value instead of a failure. */
+    boolean replaces(Throwable failure) {
+        return failure instanceof Exception && !Load.isInterruption(failure) && !isAnswer(failure);
+    }
+
+    /** Returns whether the policy lists an exception, or one of its causes, as an answer of the origin. */
+    boolean isAnswer(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+            for (Class<?> type = cause.getClass(); type != null; type = type.getSuperclass()) {
+                List<String> answers = snapshot.policy().staleIfError().answers();
+                if (answers.contains(type.getName())
+                        || answers.contains(type.getName().replace('$', '.'))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Counts and returns a value that was just read. */
+    Lookup<T> serve(Decoded<T> found) {
+        if (!snapshot.isStale(found.metadata())) {
+            return snapshot.hit(found);
+        }
+        snapshot.meters().count(CacheMeters.Event.STALE);
+        return new Lookup<>(found.value(), Lookup.Source.STALE);
+    }
+
+    /** Reads the value again, because it may have expired or been invalidated during the load. Null if it is gone. */
+    Lookup<T> read() {
+        CacheStore store = beginRead();
+        try {
+            return serve(store, snapshot.read(store, ReadFrom.Primary));
+        } catch (RedisUnavailableException e) {
+            return snapshot.stale(key);
+        }
+    }
+
+    /** As {@link #read()}, without blocking. */
+    CompletableFuture<Lookup<T>> read(AsyncOperations operations) {
+        CacheStore store = beginRead();
+        return snapshot.refresh(operations, ReadFrom.Primary)
+                .thenCombine(
+                        operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()),
+                        (refreshed, parts) -> serve(store, parts))
+                .exceptionally(unavailable -> snapshot.stale(key));
+    }
+
+    private CacheStore beginRead() {
+        snapshot.generations().expire();
+        if (snapshot.tagging().isEnabled()) {
+            snapshot.tagging().log().expire();
+        }
+        return snapshot.store(key);
+    }
+
+    private Lookup<T> serve(CacheStore store, List<byte[]> parts) {
+        Decoded<T> found = snapshot.decodeAnyAge(store, parts);
+        return found == null ? null : serve(found);
+    }
+}

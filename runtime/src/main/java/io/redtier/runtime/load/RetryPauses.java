@@ -1,0 +1,26 @@
+package io.redtier.runtime.load;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The keys whose stale values this process does not reload for now. Times are in ms. Thread-safe. */
+public final class RetryPauses {
+    private static final int MAX_KEYS = 100_000;
+
+    /** The end of each pause, oldest first. */
+    private final Map<String, Long> ends = new LinkedHashMap<>();
+
+    public synchronized void begin(String key, long now, long duration) {
+        ends.remove(key);
+        Iterator<Long> oldest = ends.values().iterator();
+        while (oldest.hasNext() && (oldest.next() <= now || ends.size() >= MAX_KEYS)) {
+            oldest.remove();
+        }
+        ends.put(key, now + duration);
+    }
+
+    public synchronized boolean contains(String key, long now) {
+        return ends.getOrDefault(key, now) > now;
+    }
+}

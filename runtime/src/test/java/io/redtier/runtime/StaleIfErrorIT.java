@@ -1,0 +1,251 @@
+package io.redtier.runtime;
+
+import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.invalidation.Target;
+import io.redtier.runtime.objects.ObjectCache;
+import io.redtier.runtime.testing.Instances;
+import io.redtier.testredis.RedisServers;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The last good value on each path of the library. */
+@Timeout(60)
+class StaleIfErrorIT {
+    private static final String STALE =
+            "\"ttl\": \"1000h\", \"staleIfError\": {\"freshFor\": \"10m\", \"retryAfter\": \"5m\","
+                    + " \"answers\": [\"java.lang.SecurityException\"]}";
+    private static final Price OLD = new Price(1);
+    private static final Price NEW = new Price(2);
+
+    private final RedisServers servers = new RedisServers();
+    private final RedisServers.Server server = servers.primary();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final List<Redtier> instances = new ArrayList<>();
+    private final AtomicInteger minutes = new AtomicInteger();
+    private final AtomicInteger failures = new AtomicInteger();
+    private Redtier redtier;
+
+    record Price(int cents) {}
+
+    enum Path {
+        BLOCKING,
+        ASYNC,
+        BULK,
+        METHOD,
+        ASYNC_METHOD
+    }
+
+    private final class AdvancedTime implements Time {
+        @Override
+        public Clock clock() {
+            InstantSource source = () -> Instant.now().plus(Duration.ofMinutes(minutes.get()));
+            return source.withZone(ZoneOffset.UTC);
+        }
+
+        @Override
+        public long nanoTime() {
+            return System.nanoTime() + Duration.ofMinutes(minutes.get()).toNanos();
+        }
+
+        @Override
+        public ScheduledExecutorService scheduler(String name, int threads) {
+            return Time.system().scheduler(name, threads);
+        }
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        instances.forEach(Redtier::close);
+        servers.close();
+    }
+
+    private Cache<Price> start(String fields) {
+        redtier = Instances.patient()
+                .time(new AdvancedTime())
+                .meterRegistry(meters)
+                .document(cacheDocument(server.address(), fields))
+                .build();
+        instances.add(redtier);
+        Instances.awaitConnected(redtier);
+        return redtier.cache("products", Price.class);
+    }
+
+    private ObjectCache objects() {
+        return redtier.objectCaches().get("products", Price.class, getClass().getClassLoader());
+    }
+
+    private Object read(Path path, Supplier<Price> origin) {
+        Cache<Price> cache = redtier.cache("products", Price.class);
+        return switch (path) {
+            case BLOCKING -> cache.get("k", key -> origin.get()).value();
+            case ASYNC ->
+                redtier.asyncCache("products", Price.class)
+                        .get("k", key -> inThread(origin))
+                        .toCompletableFuture()
+                        .join()
+                        .value();
+            case BULK ->
+                cache.getAll(List.of("k"), keys -> Collections.singletonMap("k", origin.get()))
+                        .get("k")
+                        .value();
+            case METHOD -> objects().get("k", origin::get);
+            case ASYNC_METHOD ->
+                objects()
+                        .getAsync("k", () -> inThread(origin::get), true)
+                        .toCompletableFuture()
+                        .join();
+        };
+    }
+
+    private static <T> CompletableFuture<T> inThread(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
+    }
+
+    private Price down() {
+        failures.incrementAndGet();
+        throw new IllegalStateException("origin is down");
+    }
+
+    private void storeStale(Cache<Price> cache) {
+        cache.put("k", OLD);
+        minutes.addAndGet(11);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailingOriginGetsOneCallPerPause(Path path) {
+        start(STALE + ", \"nearCache\": {\"ttl\": \"1h\"}, \"stampedeProtection\": {\"lease\": \"5m\"}");
+        read(path, () -> OLD);
+        assertThat(read(path, () -> NEW)).isEqualTo(OLD);
+        for (int pause = 1; pause <= 2; pause++) {
+            minutes.addAndGet(11);
+            assertThat(Stream.generate(() -> inThread(() -> read(path, this::down)))
+                            .limit(20)
+                            .toList())
+                    .allMatch(read -> read.join().equals(OLD));
+            assertThat(failures).hasValue(pause);
+        }
+        assertThat(meters.counter("redtier.cache.calls", "cache", "products", "result", "stale")
+                        .count())
+                .isEqualTo(40);
+        minutes.addAndGet(6);
+        assertThat(read(path, () -> NEW)).isEqualTo(NEW);
+        assertThat(read(path, () -> OLD)).isEqualTo(NEW);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRejectedLoadAndARunningReloadGiveTheStoredValue(Path path) {
+        Cache<Price> cache = start(STALE + ", \"loadLimit\": {\"maxConcurrent\": 1, \"maxQueued\": 0}");
+        storeStale(cache);
+        Supplier<Price> readsMeanwhile = () -> {
+            assertThat(inThread(() -> read(path, this::down)).join()).isEqualTo(OLD);
+            return NEW;
+        };
+        cache.get("other", key -> readsMeanwhile.get());
+        assertThat(read(path, readsMeanwhile)).isEqualTo(NEW);
+        assertThat(failures).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anInvalidationDuringTheFailingLoadEndsTheValue(Path path) {
+        String fields = STALE + ", \"tags\": {}, \"nearCache\": {}, \"storage\": {\"format\": \"Hash\"}";
+        Cache<Price> other = start(fields);
+        Cache<Price> cache = start(fields).tagged("t");
+        for (Runnable invalidation : List.<Runnable>of(
+                () -> other.invalidate("k"), other::invalidateAll, () -> other.invalidateTags(List.of("t")))) {
+            storeStale(cache);
+            assertThat(read(path, this::down)).isEqualTo(OLD);
+            minutes.addAndGet(6);
+            assertThatThrownBy(() -> read(path, () -> {
+                        invalidation.run();
+                        return down();
+                    }))
+                    .hasMessageContaining("origin is down");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAnswerRemovesTheValueEvenAfterTheLease(Path path) {
+        Cache<Price> cache = start(STALE + ", \"stampedeProtection\": {\"lease\": \"1ms\"}");
+        storeStale(cache);
+        assertThat(read(path, () -> null)).isNull();
+        assertThatThrownBy(() -> read(path, this::down)).hasMessageContaining("origin is down");
+        storeStale(cache);
+        assertThatThrownBy(() -> read(path, () -> {
+                    throw new IllegalStateException(new SecurityException("denied"));
+                }))
+                .hasRootCauseMessage("denied");
+        assertThatThrownBy(() -> read(path, this::down)).hasMessageContaining("origin is down");
+    }
+
+    @Test
+    void aPendingInvalidationEndsTheValue() {
+        Cache<Price> cache = start(STALE);
+        storeStale(cache);
+        var pending = ((PolicySteps<Price>) redtier.cacheSteps("products", Price.class)).pending();
+        assertThatThrownBy(() -> cache.get("k", key -> {
+                    pending.add(
+                            redtier.document().orElseThrow().caches().get("products"), Target.keys(List.of(key)), null);
+                    return down();
+                }))
+                .hasMessage("origin is down");
+    }
+
+    @Test
+    void instancesWithAndWithoutTheFieldShareValues() {
+        Cache<Price> without = start("\"ttl\": \"1h\"");
+        Cache<Price> with = start(STALE);
+        without.put("k", OLD);
+        assertThat(with.get("k", key -> down())).isEqualTo(new Lookup<>(OLD, Lookup.Source.STALE));
+        storeStale(with);
+        assertThat(without.get("k", key -> NEW)).isEqualTo(new Lookup<>(OLD, Lookup.Source.HIT));
+    }
+
+    @Test
+    void aMethodWithoutSyncReloadsAndKeepsNoValueThatMayBeWrong() {
+        storeStale(start(STALE));
+        var read = objects().read("k");
+        assertThat(read.hit()).isNull();
+        read.abandon();
+        assertThatThrownBy(() -> read(Path.METHOD, this::down)).hasMessage("origin is down");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"ttl\": \"1m\", \"staleIfError\": {\"freshFor\": \"1m\"}",
+                "\"ttl\": \"1m\", \"staleIfError\": {}",
+                "\"ttl\": \"1m\", \"staleIfError\": {\"freshFor\": \"1s\", \"answers\": [\"Denied\"]}",
+                STALE + ", \"strategy\": \"WriteBehind\"",
+                STALE + ", \"http\": {\"paths\": [\"/\"]}"
+            })
+    void invalidSettingsNameTheField(String fields) {
+        assertThatThrownBy(() -> start(fields)).hasMessageContaining("products.staleIfError");
+    }
+}
