@@ -1190,6 +1190,8 @@ spec:
                       type: integer
                     stale:
                       type: boolean
+                    throttled:
+                      type: boolean
                     waiting:
                       type: integer
                   required:
@@ -3043,6 +3045,10 @@ spec:
                     stale:
                       description: True while the operator cannot read Redis. The
                         numbers are then the last known ones.
+                      type: boolean
+                    throttled:
+                      description: True while the queue's rate keeps waiting jobs
+                        from free workers.
                       type: boolean
                     waiting:
                       description: 'The backlog: jobs that are due, and that no worker

@@ -821,6 +821,32 @@ spec:
                       type: integer
                     paused:
                       type: boolean
+                    rate:
+                      properties:
+                        limit:
+                          maximum: 1000000.0
+                          minimum: 1.0
+                          type: integer
+                        window:
+                          default: 1s
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 1s, such as 1s or
+                              1m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('1s')
+                      required:
+                      - limit
+                      type: object
                     visibilityTimeout:
                       default: 30s
                       maxLength: 28
@@ -1267,6 +1293,8 @@ spec:
                     running:
                       type: integer
                     stale:
+                      type: boolean
+                    throttled:
                       type: boolean
                     waiting:
                       type: integer
@@ -2565,6 +2593,39 @@ spec:
                         jobs finish, and jobs can still be added. kubectl redtier
                         queue pause and resume change this field. Default: false.'
                       type: boolean
+                    rate:
+                      description: 'Limits how many jobs begin, across all workers
+                        and including retries. The burst is one second''s worth, and
+                        at least one job. Default: no limit.'
+                      properties:
+                        limit:
+                          description: Number of jobs that may begin per window. To
+                            start no jobs, pause the queue.
+                          maximum: 1000000.0
+                          minimum: 1.0
+                          type: integer
+                        window:
+                          default: 1s
+                          description: 'The period over which the starts are spread.
+                            At least 1s. Default: 1s.'
+                          maxLength: 28
+                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: use a duration of at least 1s, such as 1s or
+                              1m
+                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
+                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
+                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                              % 3600 != 0 ? ''a number has at most five digits; use
+                              %ds''.format([duration(self).getSeconds()]) : ''a number
+                              has at most five digits; use %dh''.format([duration(self).getHours()])'
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
+                              duration(self) >= duration('1s')
+                      required:
+                      - limit
+                      type: object
                     visibilityTimeout:
                       default: 30s
                       description: 'Time without a heartbeat from a worker after which
@@ -3221,6 +3282,10 @@ spec:
                     stale:
                       description: True while the operator cannot read Redis. The
                         numbers are then the last known ones.
+                      type: boolean
+                    throttled:
+                      description: True while the queue's rate keeps waiting jobs
+                        from free workers.
                       type: boolean
                     waiting:
                       description: 'The backlog: jobs that are due, and that no worker

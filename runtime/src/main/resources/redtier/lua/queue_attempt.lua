@@ -31,9 +31,10 @@ end
 -- Returns for each of those jobs {attempt, how many attempts do not count, payload, 1 if it may be run or 0 if that attempt has
 -- timed out and the caller must record its failure, how often a terminating worker has returned it, the job's traceparent and
 -- tracestate if it has them} | 0 it is not the caller's (any more); and then how many are the caller's.
+-- `rate` is what queue_rate returns, or nil. A job above the rate is no longer the caller's: its lease expires `now`.
 -- Safe to repeat: an attempt that this claim has begun is the same one again.
-local function queue_attempt(ready, leases, jobs, bytes, ends)
-  local stored, reply, owned = {}, {}, 0
+local function queue_attempt(ready, leases, jobs, bytes, ends, rate, now)
+  local stored, reply, owned, started = {}, {}, 0, 0
   while bytes > 0 and #stored < #jobs do
     local fields = redis.call('HMGET', jobs[#stored + 1][1],
       'payload', 'attempts', 'state', 'claim', 'spared', 'terminated', 'trace', 'tracestate')
@@ -44,14 +45,17 @@ local function queue_attempt(ready, leases, jobs, bytes, ends)
   for i, fields in ipairs(stored) do
     local key, entry, token = unpack(jobs[i])
     local payload, attempts, state, claim, spared, terminated, trace, tracestate = unpack(fields)
-    if held[i] and payload then
+    if held[i] and payload and state ~= 'Running' and rate and started >= rate.left then
+      redis.call('ZADD', leases, string.format('%.0f', now), entry .. ' ' .. token)
+      reply[i] = 0
+    elseif held[i] and payload then
       local begun = state == 'Running' and claim == token .. ' ' .. attempts
       attempts, spared, owned = tonumber(attempts), tonumber(spared or 0), owned + 1
       if state == 'Running' and not begun then
         reply[i] = {attempts, spared, '', 0, 0}
       else
         if not begun then
-          attempts = attempts + 1
+          attempts, started = attempts + 1, started + 1
           local number = tostring(attempts)
           redis.call('HSET', key, 'attempts', number, 'state', 'Running', 'claim', token .. ' ' .. number)
         end
@@ -66,6 +70,9 @@ local function queue_attempt(ready, leases, jobs, bytes, ends)
       redis.call('ZREM', leases, entry .. ' ' .. token)
       reply[i] = 0
     end
+  end
+  if rate and started > 0 then
+    rate.count(started)
   end
   return reply, owned
 end

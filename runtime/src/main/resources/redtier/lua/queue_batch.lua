@@ -8,13 +8,14 @@
 --   may be repeated in ms, or empty, 5 channel of events, 6 visibility timeout in ms, 7 bytes after which no further job is begun,
 --   8 token of a new claim, or empty, 9 free workers, including those for the jobs to begin, 10 how many more jobs to reserve ahead,
 --   11 how long to reserve jobs for free workers in ms, 12 `scan` of queue_take, or empty, 13 token of an earlier claim whose
---   reply was lost, or empty, 14 the caller's name for queue_idle, or empty, 15 how many jobs the caller is running;
+--   reply was lost, or empty, 14 the caller's name for queue_idle, or empty, 15 how many jobs the caller is running,
+--   16 `burst` and 17 `period` of queue_rate, or both empty;
 --   then entry, token and event of each finished job, and entry and token of each job to begin
 -- Reply {what queue_end returns, what queue_attempt returns}, and if the call has looked for jobs: {entry, id for each reserved
 --   job}, how many jobs the free workers needed, ms until the next scan is useful or -1 if that is unknown, 1 if the caller stands by
 -- Safe to repeat without a new claim. The next claim may take back what a claim has reserved.
 local ready, leases = KEYS[1], KEYS[2]
-local finished, reserved, key, argument = {}, {}, 4, 16
+local finished, reserved, key, argument = {}, {}, 4, 18
 for i = 1, tonumber(ARGV[1]) do
   finished[i] = {KEYS[key], ARGV[argument], ARGV[argument + 1], ARGV[argument + 2]}
   key, argument = key + 1, argument + 3
@@ -39,16 +40,19 @@ if not now then
   return refusal
 end
 
+local rate = ARGV[16] ~= '' and queue_rate(KEYS[3], tonumber(ARGV[16]), tonumber(ARGV[17]), now) or nil
 local attempts, begun = {}, 0
 if reserved[1] then
-  attempts, begun = queue_attempt(ready, leases, reserved, tonumber(ARGV[7]), string.format('%.0f', now + tonumber(ARGV[6])))
+  local timeout = string.format('%.0f', now + tonumber(ARGV[6]))
+  attempts, begun = queue_attempt(ready, leases, reserved, tonumber(ARGV[7]), timeout, rate, now)
 end
-local needed, ahead = math.max(0, tonumber(ARGV[9]) - begun), tonumber(ARGV[10])
+local needed, ahead = math.max(0, tonumber(ARGV[9]) - begun), rate and 0 or tonumber(ARGV[10])
 if token == '' or #attempts < #reserved or needed + ahead == 0 then
   return {ended, attempts}
 end
 
-local scan = tonumber(ARGV[12])
+-- Jobs that the rate has turned back come first.
+local scan = rate and 0 or tonumber(ARGV[12])
 local time, ends = string.format('%.0f', now), string.format('%.0f', now + tonumber(ARGV[11]))
 if ARGV[13] ~= '' then
   for _, lease in ipairs(redis.call('ZRANGEBYSCORE', leases, time, ends, 'LIMIT', '0', '1000')) do
@@ -58,7 +62,13 @@ if ARGV[13] ~= '' then
   end
 end
 local next_due = (scan or needed > 0) and queue_move_due(ready, KEYS[key], now) or -1
-local taken, more = queue_take(ready, leases, now, needed, ahead, scan, ARGV[6])
+local allowed, taken, more = rate and math.min(needed, rate.left) or needed, {}, false
+if allowed + ahead > 0 then
+  taken, more = queue_take(ready, leases, now, allowed, ahead, scan, ARGV[6])
+end
+if allowed < needed and #taken == 2 * allowed then
+  next_due, more = rate.throttle(), false
+end
 local scored = {}
 for i = 1, #taken, 2 do
   scored[i] = i < 2 * needed and ends or time

@@ -1,7 +1,7 @@
 -- Counts the jobs of a queue. Only workers move due jobs and end expired leases, so both count as waiting here.
 -- KEYS 1 stream of ready jobs, 2 delayed jobs, 3 dead letters, 4 leases, 5 meta
 -- Reply {waiting, running, delayed, dead, ms for which the oldest waiting one has been due, the time in ms since when or 0,
---   dead letters that were deleted because of maxDeadLetters}
+--   dead letters that were deleted because of maxDeadLetters, 1 if the rate keeps waiting jobs from a free worker}
 local length = redis.call('XLEN', KEYS[1])
 local running, delivered = 0, '0-0'
 if length > 0 then
@@ -14,7 +14,7 @@ if length > 0 then
 end
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
-local ahead, deleted = unpack(redis.call('HMGET', KEYS[5], 'ahead', 'deleted'))
+local ahead, deleted, throttled = unpack(redis.call('HMGET', KEYS[5], 'ahead', 'deleted', 'throttled'))
 ahead = tonumber(ahead or 0)
 local oldest = redis.call('XRANGE', KEYS[1], '(' .. delivered, '+', 'COUNT', 1)[1]
 local since = oldest and tonumber(string.match(oldest[1], '^%d+'))
@@ -45,5 +45,6 @@ end
 local delayed = redis.call('ZCARD', KEYS[2])
 local due = overdue(KEYS[2], delayed)
 running = running - overdue(KEYS[4], running)
-return {length - running + due, running, delayed - due, redis.call('ZCARD', KEYS[3]), math.max(0, now - (since or now)),
-  since or 0, tonumber(deleted or 0)}
+local waiting = length - running + due
+return {waiting, running, delayed - due, redis.call('ZCARD', KEYS[3]), math.max(0, now - (since or now)),
+  since or 0, tonumber(deleted or 0), waiting > 0 and tonumber(throttled or 0) - ahead > now and 1 or 0}

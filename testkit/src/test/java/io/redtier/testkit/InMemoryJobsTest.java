@@ -64,4 +64,19 @@ class InMemoryJobsTest {
             assertThat(mail.job("later").orElseThrow().attempts()).isZero();
         }
     }
+
+    @Test
+    void theRateFollowsTheClockOfTheKit() {
+        String json = POLICIES.formatted("5, \"rate\": {\"limit\": 1, \"window\": \"1h\"}");
+        try (InMemoryRedtier kit = InMemoryRedtier.start(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)))) {
+            Queue<Integer> mail = kit.redtier().queue("mail", Integer.class);
+            mail.addAll(IntStream.range(0, 3).mapToObj(NewJob::of).toList());
+
+            mail.work(job -> {});
+
+            await().atMost(Duration.ofSeconds(60)).until(mail::stats, stats -> stats.waiting() == 2 && stats.running() == 0);
+            kit.time().advance(Duration.ofHours(1));
+            await().atMost(Duration.ofSeconds(60)).until(mail::stats, stats -> stats.waiting() == 1 && stats.running() == 0);
+        }
+    }
 }

@@ -67,4 +67,9 @@ public class QueueSpec {
             "Set to true to let workers start no jobs. Running jobs finish, and jobs can still be added. kubectl redtier"
                     + " queue pause and resume change this field. Default: false.")
     private Boolean paused;
+
+    @JsonPropertyDescription(
+            "Limits how many jobs begin, across all workers and including retries. The burst is one second's worth, and at"
+                    + " least one job. Default: no limit.")
+    private QueueRate rate;
 }

@@ -58,6 +58,10 @@ class QueueMonitorMockTest {
     }
 
     private void start(String name, int maxDeadLetters) throws IOException {
+        start(name, "maxDeadLetters: " + maxDeadLetters);
+    }
+
+    private void start(String name, String settings) throws IOException {
         namespace = name;
         world.objects().durableShop(name);
         // Estimates of the memory usage would write the status at any time.
@@ -70,7 +74,7 @@ class QueueMonitorMockTest {
                         "mail",
                         "{name: redis}",
                         name + ":",
-                        "queues: {mails: {maxDeadLetters: " + maxDeadLetters
+                        "queues: {mails: {" + settings
                                 + "}}\n  caches: {views: {ttl: 1h, strategy: WriteBehind}}");
         PolicyDocument document = world.published(name);
         Map.Entry<String, ClusterEntry> redis =
@@ -136,6 +140,19 @@ class QueueMonitorMockTest {
                         .tag("namespace", namespace)
                         .meters())
                 .isEmpty());
+    }
+
+    @Test
+    void showsThatTheRateHoldsJobsBack() throws IOException {
+        start("throttled", "rate: {limit: 1, window: 1h}");
+        mails.addAll(List.of(NewJob.of("a"), NewJob.of("b").withId("b")));
+        mails.work(job -> {});
+
+        awaitStatus(status -> assertThat(status.getQueues()).extracting("waiting", "throttled").containsExactly(tuple(1L, true)));
+        assertThat(world.metrics().get("redtier.policy.queue.throttled").tag("namespace", namespace).gauge().value()).isEqualTo(1);
+
+        assertThat(mails.cancel("b")).isTrue();
+        awaitStatus(status -> assertThat(status.getQueues()).extracting("waiting", "throttled").containsExactly(tuple(0L, null)));
     }
 
     @Test

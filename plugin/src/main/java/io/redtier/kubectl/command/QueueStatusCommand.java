@@ -108,6 +108,9 @@ final class QueueStatusCommand extends ClusterCommand {
         if (Boolean.TRUE.equals(queue.getPaused())) {
             notes.add("paused");
         }
+        if (Boolean.TRUE.equals(queue.getThrottled())) {
+            notes.add("held back by its rate");
+        }
         if (queue.getInstancesIgnoringPause() != null) {
             notes.add("too old to pause: " + String.join(", ", queue.getInstancesIgnoringPause()));
         }

@@ -101,6 +101,7 @@ class PolicyContractTest {
                 keepCompleted: 1s
                 maxDeadLetters: 5
                 paused: true
+                rate: {limit: 1, window: 1s}
             """);
 
     private static final PolicyDefinition LIMITS =

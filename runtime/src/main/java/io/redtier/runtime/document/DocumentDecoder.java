@@ -29,6 +29,7 @@ final class DocumentDecoder {
     private static final long MAX_REPLICAS = 15;
     private static final long MAX_WORKERS = 1000;
     private static final long MAX_ATTEMPTS = 100;
+    private static final long MAX_QUEUE_RATE = 1_000_000;
     private static final long MAX_DEAD_LETTERS = 10_000_000;
 
     private final List<DocumentError> errors = new ArrayList<>();
@@ -181,7 +182,14 @@ final class DocumentDecoder {
                 node.duration("visibilityTimeout", Duration.ofSeconds(30), Duration.ofSeconds(1)),
                 node.duration("keepCompleted", Duration.ofHours(1), Duration.ZERO),
                 (int) node.integer("maxDeadLetters", (long) QueueEntry.DEFAULT_MAX_DEAD_LETTERS, 1, MAX_DEAD_LETTERS),
-                node.bool("paused", false));
+                node.bool("paused", false),
+                node.has("rate") ? queueRate(node.object("rate")) : null);
+    }
+
+    private static QueueEntry.Rate queueRate(DocumentNode node) {
+        return new QueueEntry.Rate(
+                (int) node.integer("limit", null, 1, MAX_QUEUE_RATE),
+                node.duration("window", Duration.ofSeconds(1), Duration.ofSeconds(1)));
     }
 
     private LimitEntry limit(DocumentNode node) {

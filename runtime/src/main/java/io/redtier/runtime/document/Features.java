@@ -48,6 +48,9 @@ public final class Features {
     /** A queue is paused. */
     public static final String PAUSED = "paused";
 
+    /** A queue has a rate. */
+    public static final String QUEUE_RATE = "queueRate";
+
     /** A cache bounds its concurrent loads. */
     public static final String LOAD_LIMIT = "loadLimit";
 
@@ -72,6 +75,7 @@ public final class Features {
             IDENTITY_HEADERS,
             MAX_DEAD_LETTERS,
             PAUSED,
+            QUEUE_RATE,
             LOAD_LIMIT,
             PURGE_ON_OVERFLOW,
             RECORDING);
@@ -111,7 +115,7 @@ public final class Features {
         return used;
     }
 
-    /** Returns the features that a queue uses. An instance that lacks one of them ignores the field of that name. */
+    /** Returns the features that a queue uses. An instance that lacks one of them ignores that setting. */
     public static SortedSet<String> of(QueueEntry queue) {
         SortedSet<String> used = new TreeSet<>();
         if (queue.maxDeadLetters() != QueueEntry.DEFAULT_MAX_DEAD_LETTERS) {
@@ -119,6 +123,9 @@ public final class Features {
         }
         if (queue.paused()) {
             used.add(PAUSED);
+        }
+        if (queue.rate() != null) {
+            used.add(QUEUE_RATE);
         }
         return used;
     }

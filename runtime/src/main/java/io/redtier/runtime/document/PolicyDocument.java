@@ -277,7 +277,8 @@ public record PolicyDocument(
                     current.visibilityTimeout(),
                     current.keepCompleted(),
                     current.maxDeadLetters(),
-                    current.paused());
+                    current.paused(),
+                    current.rate());
         }
 
         /** Returns a cache in this location, with the current settings for pending changes. */

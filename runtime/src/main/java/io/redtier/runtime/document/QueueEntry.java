@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param keepCompleted     how long a completed job and its ID are kept; may be zero
  * @param maxDeadLetters    how many dead letters are kept; the oldest are deleted first
  * @param paused            whether workers start no jobs
+ * @param rate              how many jobs may begin, across all workers; null for no limit
  */
 public record QueueEntry(
         String cluster,
@@ -30,7 +31,8 @@ public record QueueEntry(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DefaultDeadLetters.class)
         int maxDeadLetters,
 
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Rate rate) {
 
     /** The default of {@code maxDeadLetters}, and the fixed number of versions before 1.1.0. */
     public static final int DEFAULT_MAX_DEAD_LETTERS = 10_000;
@@ -58,6 +60,12 @@ public record QueueEntry(
                 false);
     }
 
+    /** Creates a queue without a rate. */
+    public QueueEntry(String cluster, String policy, String keyPrefix, int workers, int maxAttempts, Backoff backoff,
+            Duration visibilityTimeout, Duration keepCompleted, int maxDeadLetters, boolean paused) {
+        this(cluster, policy, keyPrefix, workers, maxAttempts, backoff, visibilityTimeout, keepCompleted, maxDeadLetters, paused, null);
+    }
+
     /** Jackson omits a value that this filter equals, so existing documents keep their revision. */
     static final class DefaultDeadLetters {
         @Override
@@ -79,4 +87,22 @@ public record QueueEntry(
      * @param max     the longest delay
      */
     public record Backoff(Duration initial, int factor, Duration max) {}
+
+    /**
+     * How many jobs may begin per period.
+     *
+     * @param limit  1 to 1,000,000
+     * @param window 1 s or more
+     */
+    public record Rate(int limit, Duration window) {
+        /** Returns how many jobs may begin together: one second's worth, and at least one. */
+        public long burst() {
+            return Math.max(1, limit * 1000L / window.toMillis());
+        }
+
+        /** Returns the time in which at most one burst begins, rounded up. */
+        public long millisPerBurst() {
+            return (burst() * window.toMillis() + limit - 1) / limit;
+        }
+    }
 }

@@ -4,6 +4,7 @@ import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 import static io.redtier.runtime.redis.ScriptValues.text;
 
+import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.QueueStore.Reserved;
 import io.redtier.runtime.queue.StreamQueue.Site;
@@ -31,7 +32,7 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
 
     private static final byte[] EMPTY = {};
     private static final Script BATCH = Script.load(
-            "queue_clock", "queue_end", "queue_group", "queue_attempt", "queue_take", "queue_idle", "queue_batch");
+            "queue_clock", "queue_end", "queue_group", "queue_attempt", "queue_take", "queue_idle", "queue_rate", "queue_batch");
 
     /** A job whose handler has succeeded, with the event that announces this. */
     record Completion(Reserved job, byte[] event) {}
@@ -58,7 +59,7 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
     /**
      * The outcome of a claim.
      *
-     * @param needed         how many of the first jobs are for free workers; more than there are if the queue is empty
+     * @param needed         how many of the first jobs are for free workers; more than there are if the queue is empty or throttled
      * @param nextScanMillis when a scan will find jobs; -1 if that is unknown
      * @param standby        whether the caller is idle, and other instances listen for new jobs
      */
@@ -121,8 +122,9 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
     }
 
     private List<byte[]> arguments(Site site, boolean forgets) {
+        QueueEntry.Rate rate = site.policy().rate();
         long visibilityMillis = site.policy().visibilityTimeout().toMillis();
-        List<byte[]> arguments = new ArrayList<>(15 + 3 * completions.size() + 2 * reserved.size());
+        List<byte[]> arguments = new ArrayList<>(17 + 3 * completions.size() + 2 * reserved.size());
         Collections.addAll(
                 arguments,
                 bytes(completions.size()),
@@ -139,7 +141,7 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
                 claim.scan() ? bytes(GRACE.toMillis()) : EMPTY,
                 bytes(claim.lost()),
                 bytes(claim.instance().name()),
-                bytes(claim.instance().running()));
+                bytes(claim.instance().running()), rate == null ? EMPTY : bytes(rate.burst()), rate == null ? EMPTY : bytes(rate.millisPerBurst()));
         for (Completion completion : completions) {
             Collections.addAll(
                     arguments,

@@ -40,6 +40,7 @@ final class PreviousQueueLocations {
     private static final class Former {
         private Site site;
         private boolean listed;
+        private boolean hasWaiting;
         private final JobReservation jobReservation;
         private long lastJob = System.nanoTime();
         private long nextCheck = lastJob;
@@ -115,6 +116,14 @@ final class PreviousQueueLocations {
         return formers.isEmpty();
     }
 
+    /** Returns whether a location may start jobs. Each counts its own starts, so with a rate, the oldest backlog runs alone. */
+    boolean hasTurn(JobReservation location) {
+        return site.policy().rate() == null
+                || formers.stream()
+                        .takeWhile(previous -> !previous.jobReservation.equals(location))
+                        .noneMatch(previous -> previous.hasWaiting && previous.problem == null);
+    }
+
     JobReservation latest() {
         return jobReservation;
     }
@@ -174,6 +183,7 @@ final class PreviousQueueLocations {
             if (due) {
                 QueueStats left = previous.site.store().statsWithoutWaiting();
                 previous.nextCheck = System.nanoTime() + INTERVAL.toNanos();
+                previous.hasWaiting = left.waiting() > 0;
                 if (left.waiting() + left.running() + left.delayed() > 0) {
                     previous.lastJob = System.nanoTime();
                     previous.site.noteUnfinished();

@@ -166,7 +166,8 @@ public final class StreamWorkers<T> implements Workers {
     }
 
     private long send(Site site, JobReservation reservation, Intake intake) {
-        return sender.send(site, reservation, intake, () -> places.workersNeeded() - reservation.workersNeeded());
+        Intake allowed = places.hasTurn(reservation) ? intake : Intake.CLOSED;
+        return sender.send(site, reservation, allowed, () -> places.workersNeeded() - reservation.workersNeeded());
     }
 
     /** Makes the workers check their intake now, instead of within a second. */

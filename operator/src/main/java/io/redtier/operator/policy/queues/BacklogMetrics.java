@@ -39,6 +39,7 @@ final class BacklogMetrics {
             values.put(
                     new Series("redtier.policy.queue.paused", tags),
                     backlogs.part().queues().get(name).paused() ? 1L : 0L);
+            values.put(new Series("redtier.policy.queue.throttled", tags), jobs.throttled() ? 1L : 0L);
             values.put(new Series(DELETED, tags), jobs.deleted());
         });
         backlogs.writeBehind().forEach((name, changes) -> {

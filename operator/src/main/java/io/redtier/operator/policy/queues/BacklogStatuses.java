@@ -48,6 +48,7 @@ final class BacklogStatuses {
         status.setDead(jobs.dead());
         status.setOldestDueTime(QueueRedis.time(jobs.sinceMillis()));
         status.setDeletedDeadLetters(jobs.deleted() == 0 ? null : jobs.deleted());
+        status.setThrottled(jobs.throttled() ? true : null);
         return status;
     }
 

@@ -52,5 +52,13 @@ public interface DeclaredQueues {
 
         /** Whether workers start no jobs. */
         Optional<Boolean> paused();
+
+        /** How many jobs may begin per window, across all workers. */
+        @WithName("rate.limit")
+        Optional<Integer> rateLimit();
+
+        /** The period of the rate. */
+        @WithName("rate.window")
+        Optional<String> rateWindow();
     }
 }
