@@ -28,6 +28,8 @@ class DeclaredPoliciesTest {
                 caches.usersByLogin.storage.compress.above=4Ki
                 caches[shop.products].ttl=5m
                 caches."a.b".ttl=5m
+                queues.mails.rate.limit=600
+                queues.mails.rate.window=1m
                 locks.payment.lease=10s
                 locks.payment.fencing=TRUE
                 limits.api.algorithm=token-bucket
@@ -45,6 +47,7 @@ class DeclaredPoliciesTest {
         assertThat(document.caches().get("usersByLogin").storage().compressAbove())
                 .isEqualTo(4096);
         assertThat(document.locks().get("payment").fencing()).isTrue();
+        assertThat(document.queues().get("mails").rate().burst()).isEqualTo(10);
         LimitEntry api = document.limits().get("api");
         assertThat(api.algorithm()).isEqualTo(LimitEntry.Algorithm.TokenBucket);
         assertThat(api.key())
