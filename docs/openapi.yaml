@@ -163,7 +163,12 @@ paths:
       summary: Ends a lease without a value, so that another caller may load it.
       parameters:
         - {name: failed, in: query, description: "Whether the load has failed. Callers that have shared two failed loads get status 503.", schema: {type: boolean, default: false}}
+        - {name: remove, in: query, description: "Whether the origin has given an answer that is not cached, such as a denied access. Removes the stale value, and overrides failed.", schema: {type: boolean, default: false}}
       responses:
+        "200":
+          description: The load has failed, and staleIfError allows the stored value.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Read"}}
         "204": {description: The lease has ended.}
         "400": {$ref: "#/components/responses/BadRequest"}
         "403": {$ref: "#/components/responses/Forbidden"}
