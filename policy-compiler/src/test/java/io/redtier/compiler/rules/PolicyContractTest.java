@@ -67,6 +67,7 @@ class PolicyContractTest {
             keyPrefix: "catalog:"
             caches:
               plain: {ttl: 1h}
+              stale: {ttl: 1h, staleIfError: {freshFor: 1m}}
               near: {ttl: 1h, nearCache: {}, warmUp: {}, onRedisFailure: {mode: ServeStale}, http: {paths: [/]}}
               behind: {ttl: 1h, strategy: WriteBehind, writeBehind: {}, loadLimit: {maxConcurrent: 1}}
             locks: {lock: {lease: 10s}}
@@ -86,6 +87,9 @@ class PolicyContractTest {
                 onRedisFailure: {mode: ServeStale, staleFor: 1s, purgeOnOverflow: true}
                 warmUp: {limit: 1}
                 loadLimit: {maxConcurrent: 1, maxQueued: 1, queueTimeout: 1s}
+              stale:
+                ttl: 1h
+                staleIfError: {freshFor: 1ms, retryAfter: 1s}
               behind:
                 ttl: 1h
                 strategy: WriteBehind

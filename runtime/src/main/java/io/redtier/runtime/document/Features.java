@@ -54,6 +54,9 @@ public final class Features {
     /** A cache bounds its concurrent loads. */
     public static final String LOAD_LIMIT = "loadLimit";
 
+    /** A cache serves stale values while its origin fails. */
+    public static final String STALE_IF_ERROR = "staleIfError";
+
     /** A cache is purged if too many invalidations are pending. */
     public static final String PURGE_ON_OVERFLOW = "purgeOnOverflow";
 
@@ -77,6 +80,7 @@ public final class Features {
             PAUSED,
             QUEUE_RATE,
             LOAD_LIMIT,
+            STALE_IF_ERROR,
             PURGE_ON_OVERFLOW,
             RECORDING);
 
@@ -141,6 +145,9 @@ public final class Features {
         }
         if (cache.loadLimit() != null) {
             used.add(LOAD_LIMIT);
+        }
+        if (cache.staleIfError() != null) {
+            used.add(STALE_IF_ERROR);
         }
         if (cache.onRedisFailure().purgeOnOverflow()) {
             used.add(PURGE_ON_OVERFLOW);
