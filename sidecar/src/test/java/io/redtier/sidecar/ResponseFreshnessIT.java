@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -199,6 +200,40 @@ class ResponseFreshnessIT {
             assertThat(answer.statusCode()).isEqualTo(200);
             return status(answer).matches("redtier; hit; ttl=-\\d+");
         });
+    }
+
+    @Test
+    void aFailingAppIsLeftAloneForAWhile() throws Exception {
+        storeStale("/c/paused");
+        origin.answer(
+                "/c/paused", request -> request.response().setStatusCode(500).end("broken"));
+        long before = origin.asked("/c/paused");
+        for (int i = 0; i < 20; i++) {
+            assertThat(world.get("/c/paused").statusCode()).isEqualTo(200);
+        }
+        assertThat(origin.asked("/c/paused") - before).isLessThan(10);
+    }
+
+    @Test
+    void anInvalidationDuringTheFailingRequestEndsTheStaleResponse() throws Exception {
+        storeStale("/c/changed");
+        origin.answer("/c/changed", request -> {
+            if (request.method().name().equals("GET")) {
+                Vertx.currentContext()
+                        .executeBlocking(() -> world.send("DELETE", "/c/changed"))
+                        .onComplete(
+                                changed -> request.response().setStatusCode(500).end("broken"));
+            } else {
+                request.response().end();
+            }
+        });
+        assertThat(world.get("/c/changed").body()).isEqualTo("broken");
+    }
+
+    private static void storeStale(String path) {
+        origin.answer(path, "Cache-Control", "max-age=1, stale-if-error=600", "Age", "5");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> status(world.get(path)).contains("fwd=stale"));
     }
 
     @Test

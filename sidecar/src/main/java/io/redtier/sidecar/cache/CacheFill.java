@@ -90,7 +90,11 @@ final class CacheFill implements CacheInterceptor {
 
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
-        if (!mayServeStale() || UnreadableResponseException.isTooLarge(failure)) {
+        return checkStale().compose(stale -> onFailure(context, failure, stale));
+    }
+
+    private Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure, boolean stale) {
+        if (!stale || UnreadableResponseException.isTooLarge(failure)) {
             if (UnreadableResponseException.isTooLarge(failure)
                     || Unanswered.of(context, failure) == Unanswered.ABANDONED
                     || CacheResponder.isGone(request)) {
@@ -101,15 +105,22 @@ final class CacheFill implements CacheInterceptor {
             return Future.failedFuture(failure);
         }
         appFailed = true;
+        privateFailure = Unanswered.of(context, failure) == Unanswered.ABANDONED;
         return Future.succeededFuture(context.request().release().response());
     }
 
     @Override
     public Future<Void> onResponse(ProxyContext context) {
+        return appFailed || context.response().getStatusCode() < 500
+                ? onResponse(context, appFailed)
+                : checkStale().compose(stale -> onResponse(context, stale));
+    }
+
+    private Future<Void> onResponse(ProxyContext context, boolean stale) {
         ProxyResponse response = context.response();
         int status = response.getStatusCode();
-        privateFailure = status >= 500 && SharedResponseRules.isPrivateFailure(response.headers());
-        if (appFailed || status >= 500 && mayServeStale()) {
+        privateFailure |= status >= 500 && SharedResponseRules.isPrivateFailure(response.headers());
+        if (stale) {
             return serveStale(response, appFailed ? BAD_GATEWAY : status);
         }
         if (status == 304 && stored != null) {
@@ -231,10 +242,21 @@ final class CacheFill implements CacheInterceptor {
     }
 
     private Future<Void> serveStale(ProxyResponse response, int status) {
+        StaleResponses stale = new StaleResponses(cacheContext, cacheRequest);
+        if (!privateFailure && cacheRequest.credentials().isNone()) {
+            stale.pause(cacheMatch, stored);
+        }
+        stale.count(stored);
         response.release();
         failed(status);
         long left = Freshness.remaining(stored, cacheRequest.cacheRule().policy(), cacheContext.now());
         return cacheContext.send(request, cacheRequest.cacheRule(), stored, CacheStatus.hit(left));
+    }
+
+    private Future<Boolean> checkStale() {
+        return !ended && mayServeStale()
+                ? new StaleResponses(cacheContext, cacheRequest).isStillStored(stored)
+                : Future.succeededFuture(false);
     }
 
     private boolean mayServeStale() {

@@ -55,17 +55,22 @@ record CacheResponder(
                 && !withoutRedis
                 && Freshness.mayServeWhileRevalidating(
                         stored, cacheRule.policy(), cacheRequest.requestCacheControl(), now);
-        if (!fresh && !withoutRedis && !stale) {
+        boolean needsApp = !fresh && !withoutRedis && !stale;
+        if (needsApp && !new StaleResponses(cacheContext, cacheRequest).isPaused(cacheMatch)) {
             return false;
         }
         if (!cacheContext.bodyMemoryBudget().tryReserve(stored.body().length)) {
             noMemory.run();
             return true;
         }
-        if (stale || cacheMatch.found().refreshDue()) {
+        if (stale || (!needsApp && cacheMatch.found().refreshDue())) {
             backgroundRevalidation.start(request, cacheRequest, cacheMatch);
         }
-        cacheRule.steps().used(cacheMatch.found());
+        if (needsApp) {
+            new StaleResponses(cacheContext, cacheRequest).count(stored);
+        } else {
+            cacheRule.steps().used(cacheMatch.found());
+        }
         String status = CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now));
         CachedResponseWriter.send(request, stored, cacheRule.hidesTags(), status, now, cacheContext.bodyMemoryBudget());
         return true;
@@ -136,6 +141,7 @@ record CacheResponder(
         long now = cacheContext.now();
         if (stored != null
                 && Freshness.mayServeOnError(stored, cacheRule.policy(), cacheRequest.requestCacheControl(), now)) {
+            new StaleResponses(cacheContext, cacheRequest).count(stored);
             cacheContext.send(
                     request, cacheRule, stored, CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now)));
             return;

@@ -145,7 +145,10 @@ final class MissedRequest {
         }
         return cacheContext.callBlocking(() -> responses.find(cacheRequest)).map(found -> {
             cacheContext.bodyMemoryBudget().release(found.reservedBytes());
-            if (!found.key().equals(cacheMatch.key()) || found.isForOthers(cacheRequest) || isFresh(found)) {
+            if (!found.key().equals(cacheMatch.key())
+                    || found.isForOthers(cacheRequest)
+                    || isFresh(found)
+                    || new StaleResponses(cacheContext, cacheRequest).isPaused(found)) {
                 return new Turn.Found(found);
             }
             cacheMatch = found;
