@@ -17,6 +17,12 @@ class RecentCountsTest {
     private final RecentCounts counts = new RecentCounts(meters, now::get);
 
     @Test
+    void staleReadsAlsoCountAsHits() {
+        count("redtier.cache.calls", "cache", "products", "stale", 3);
+        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), 0, 0, 0, 3));
+    }
+
+    @Test
     void tellsTheResultsOfEachCacheAndLimitApart() {
         count("redtier.cache.calls", "cache", "products", "hit", 8);
         count("redtier.cache.calls", "cache", "products", "negative_hit", 1);
