@@ -48,6 +48,8 @@ spec:
       workers: 5
       maxAttempts: 3
       backoff: {initial: 2s, factor: 2, max: 1m}
+      # The mail provider's quota, for all workers together.
+      rate: {limit: 2000, window: 1s}
 ---
 apiVersion: redtier.io/v1
 kind: RateLimitPolicy

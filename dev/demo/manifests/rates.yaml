@@ -64,15 +64,14 @@ spec:
   keyPrefix: "catalog-rates:"
   caches:
     rates:
-      ttl: 1m
+      ttl: 24h
+      staleIfError: {freshFor: 1m, retryAfter: 5s}
       negativeTtl: 1m
       # Who waits asks nothing of the service, however slow it is.
       stampedeProtection: {lease: 10s, maxWait: 10s}
       # Without Redis each instance serves what it has seen, rather than have all of them ask the service.
       nearCache: {enabled: true, ttl: 10s}
       onRedisFailure: {mode: ServeStale}
-    rates-last-known:
-      ttl: 24h
 ---
 # What all instances together may ask of the service. The shop checks it by name before each call, so no request from outside
 # matches it.

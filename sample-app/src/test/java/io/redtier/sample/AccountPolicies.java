@@ -15,7 +15,8 @@ final class AccountPolicies {
             "points": {%s, "lease": "10s", "maxWait": "5s"}""".formatted(ACCOUNTS);
     static final String QUEUES = """
             "campaigns": {%s, "workers": 1},
-            "mails": {%s, "workers": 5, "maxAttempts": 3, "backoff": {"initial": "50ms", "factor": 2, "max": "1s"}}""".formatted(MAIL, MAIL);
+            "mails": {%s, "workers": 5, "maxAttempts": 3, "backoff": {"initial": "50ms", "factor": 2, "max": "1s"},
+              "rate": {"limit": 2000, "window": "1s"}}""".formatted(MAIL, MAIL);
     /** Closes /admin to everybody who does not come from this machine. */
     static final String ADMIN_LIMIT = """
             "admin": {"cluster": "shop/shop", "policy": "shop/accounts-limits", "keyPrefix": "rl:shop:accounts-limits:admin:",

@@ -82,10 +82,9 @@ public final class PolicyFiles implements AutoCloseable {
                     "stampedeProtection": {"mode": "Lock", "lease": "10s", "maxWait": "30s", "beta": 1.0},
                     "storage": {"format": "Json", "maxValueSize": "1Mi"}, "readFrom": "Primary",
                     "onRedisFailure": {"mode": "%s"}, "invalidation": "Delete", "warmUp": {"limit": 100}},
-                  "rates": {"cluster": "shop/shop", "policy": "shop/catalog-rates", "keyPrefix": "catalog-rates:", "ttl": "1h",
-                    "negativeTtl": "1h", "stampedeProtection": {"maxWait": "30s"}},
-                  "rates-last-known": {"cluster": "shop/shop", "policy": "shop/catalog-rates", "keyPrefix": "catalog-rates:",
-                    "ttl": "24h"}, %s},
+                  "rates": {"cluster": "shop/shop", "policy": "shop/catalog-rates", "keyPrefix": "catalog-rates:", "ttl": "24h",
+                    "negativeTtl": "1h", "stampedeProtection": {"maxWait": "30s"},
+                    "staleIfError": {"freshFor": "1h", "retryAfter": "1s"}}, %s},
                   "locks": {
                     "stock": {"cluster": "shop/shop", "policy": "shop/products", "keyPrefix": "products:", "lease": "10s", "maxWait": "2s"},
                     "payment": {"cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "catalog:",

@@ -7,15 +7,22 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.sample.rates.Rate;
 import io.redtier.sample.rates.SimulatedRates;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,9 +34,13 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(ShopBackends.class)
 class RatesIT {
     SimulatedRates service;
+    PolicyFiles files;
 
     @Inject
     Redtier redtier;
+
+    @Inject
+    ObjectMapper json;
 
     @BeforeEach
     void connected() {
@@ -38,6 +49,24 @@ class RatesIT {
 
     private static Response get(String currency) {
         return given().header("X-User-Id", UUID.randomUUID()).get("/api/v1/rates/" + currency);
+    }
+
+    /** An instance without staleIfError stores no age, so the rate counts as stale. */
+    private void storeOldRate(String currency) throws IOException {
+        String policies = Files.readString(files.policy().resolve("policies.json"))
+                .replaceAll(",\\s*\"staleIfError\": \\{[^}]*}", "");
+        try (Redtier older = Redtier.builder()
+                .document(PolicyDocuments.read(policies.getBytes(StandardCharsets.UTF_8)))
+                .objectMapper(json)
+                .bindingDirectory(files.binding())
+                .commandTimeout(Duration.ofSeconds(10))
+                .build()) {
+            Rate rate = new Rate(currency, BigDecimal.ONE, Instant.EPOCH, false);
+            redtier.cache("rates", Rate.class).invalidate(currency);
+            await().atMost(Duration.ofSeconds(60)).until(() -> older.cache("rates", Rate.class)
+                    .get(currency, key -> rate)
+                    .isHit());
+        }
     }
 
     @Test
@@ -53,9 +82,8 @@ class RatesIT {
     }
 
     @Test
-    void whileTheServiceFailsTheLastRateIsServedAndTheServiceSpared() {
-        get("CHF").then().statusCode(200);
-        redtier.cache("rates", Rate.class).invalidate("CHF");
+    void whileTheServiceFailsTheLastRateIsServedAndTheServiceSpared() throws IOException {
+        storeOldRate("CHF");
         service.fail(Duration.ofHours(1));
         try {
             get("CHF").then().statusCode(200).header("X-Cache", "stale").body("stale", equalTo(true));
@@ -76,6 +104,9 @@ class RatesIT {
         await("the service is asked again")
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> get("GBP").statusCode() == 200);
+        await("the rate is fresh again")
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> get("CHF").then().body("stale", equalTo(false)));
     }
 
     @Test

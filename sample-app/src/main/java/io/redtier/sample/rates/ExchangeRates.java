@@ -12,18 +12,16 @@ import org.eclipse.microprofile.faulttolerance.exceptions.CircuitBreakerOpenExce
 
 /**
  * Exchange rates of a service that is slow, limited and sometimes down. However many ask at once, the service is asked once; while
- * it fails, the last rate that it gave is served, and said to be old. Thread-safe; its calls block.
+ * it fails, the policy's {@code staleIfError} serves the last rate. Thread-safe; its calls block.
  */
 @ApplicationScoped
 public class ExchangeRates {
     private final RateSource source;
-    private final Cache<Rate> current;
-    private final Cache<Rate> lastKnown;
+    private final Cache<Rate> rates;
 
     ExchangeRates(RateSource source, Redtier redtier) {
         this.source = source;
-        this.current = redtier.cache("rates", Rate.class);
-        this.lastKnown = redtier.cache("rates-last-known", Rate.class);
+        this.rates = redtier.cache("rates", Rate.class);
     }
 
     /**
@@ -32,24 +30,14 @@ public class ExchangeRates {
      * @throws ProblemException 503 if the service fails, and no earlier answer is known
      */
     public Lookup<Rate> get(String currency) {
-        return current.get(currency, this::load);
+        return rates.get(currency, this::load);
     }
 
-    /** An old rate is cached like a new one, so that the service is not asked again by each who comes while it is down. */
     private Rate load(String currency) {
         try {
-            Rate rate = source.get(currency).orElse(null);
-            if (rate != null) {
-                lastKnown.put(currency, rate);
-            }
-            return rate;
+            return source.get(currency).orElse(null);
         } catch (RateUnavailableException | CircuitBreakerOpenException e) {
-            return lastKnown
-                    .get(currency, none -> {
-                        throw unavailable(e);
-                    })
-                    .value()
-                    .asStale();
+            throw unavailable(e);
         }
     }
 

@@ -42,12 +42,9 @@ public class RateResource {
         Rate rate = found.asOptional()
                 .orElseThrow(() -> new ProblemException(Problem.of(
                         "currency-not-found", "Currency not found", 404, "there is no rate for " + currency)));
-        return Response.ok(rate)
-                .header(
-                        "X-Cache",
-                        rate.stale() || found.source() == Lookup.Source.STALE
-                                ? "stale"
-                                : found.isHit() ? "hit" : "miss")
+        boolean stale = rate.stale() || found.source() == Lookup.Source.STALE;
+        return Response.ok(stale ? rate.asStale() : rate)
+                .header("X-Cache", stale ? "stale" : found.isHit() ? "hit" : "miss")
                 .build();
     }
 }
