@@ -39,12 +39,15 @@ class QueueRateIT {
     private static PolicyDocument document(String prefix, int limit, Duration window) {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofMillis(1), 1, Duration.ofMillis(1));
         QueueEntry.Rate rate = new QueueEntry.Rate(limit, window);
-        QueueEntry mails = new QueueEntry(Documents.CLUSTER, "shop/catalog", prefix, 8, 2, backoff, HOUR, HOUR, 100, false, rate);
+        QueueEntry mails =
+                new QueueEntry(Documents.CLUSTER, "shop/catalog", prefix, 8, 2, backoff, HOUR, HOUR, 100, false, rate);
         return Documents.queues(Documents.standalone(REDIS.server().address()), Map.of("mails", mails));
     }
 
     private Queue<Integer> start(int limit, Duration window, JobHandler<Integer> handler) {
-        Redtier redtier = Instances.patient().document(document("catalog:", limit, window)).build();
+        Redtier redtier = Instances.patient()
+                .document(document("catalog:", limit, window))
+                .build();
         instances.add(redtier);
         Instances.awaitConnected(redtier);
         Queue<Integer> mails = redtier.queue("mails", Integer.class);
@@ -70,8 +73,11 @@ class QueueRateIT {
 
     private static long scriptCalls() {
         try (Jedis redis = REDIS.server().connect()) {
-            return Pattern.compile("cmdstat_eval\\w*:calls=(\\d+)").matcher(redis.info("commandstats")).results()
-                    .mapToLong(calls -> Long.parseLong(calls.group(1))).sum();
+            return Pattern.compile("cmdstat_eval\\w*:calls=(\\d+)")
+                    .matcher(redis.info("commandstats"))
+                    .results()
+                    .mapToLong(calls -> Long.parseLong(calls.group(1)))
+                    .sum();
         }
     }
 
@@ -97,7 +103,10 @@ class QueueRateIT {
         mails.addAll(jobs(20));
 
         soon().until(() -> mails.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
-        List<Long> millis = starts.stream().map(time -> (time - before) / 1_000_000).sorted().toList();
+        List<Long> millis = starts.stream()
+                .map(time -> (time - before) / 1_000_000)
+                .sorted()
+                .toList();
         assertThat(millis).hasSize(40);
         for (int i = 0; i < millis.size(); i++) {
             assertThat(millis.get(i)).as("start %d of %s", i, millis).isGreaterThanOrEqualTo((i / 10) * 990L);
@@ -114,7 +123,8 @@ class QueueRateIT {
         long before = System.nanoTime();
         long calls = scriptCalls();
         soon().during(Duration.ofMillis(1500)).until(() -> attempts.size() == 1);
-        assertThat(scriptCalls() - calls).isLessThan(8 + 2 * Duration.ofNanos(System.nanoTime() - before).toSeconds());
+        assertThat(scriptCalls() - calls)
+                .isLessThan(8 + 2 * Duration.ofNanos(System.nanoTime() - before).toSeconds());
 
         publish(document("catalog:", 100, SECOND));
         soon().until(() -> attempts.size() == 20);

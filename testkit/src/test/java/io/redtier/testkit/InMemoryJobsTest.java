@@ -74,9 +74,11 @@ class InMemoryJobsTest {
 
             mail.work(job -> {});
 
-            await().atMost(Duration.ofSeconds(60)).until(mail::stats, stats -> stats.waiting() == 2 && stats.running() == 0);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(mail::stats, stats -> stats.waiting() == 2 && stats.running() == 0);
             kit.time().advance(Duration.ofHours(1));
-            await().atMost(Duration.ofSeconds(60)).until(mail::stats, stats -> stats.waiting() == 1 && stats.running() == 0);
+            await().atMost(Duration.ofSeconds(60))
+                    .until(mail::stats, stats -> stats.waiting() == 1 && stats.running() == 0);
         }
     }
 }

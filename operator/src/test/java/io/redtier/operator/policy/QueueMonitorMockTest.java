@@ -74,8 +74,7 @@ class QueueMonitorMockTest {
                         "mail",
                         "{name: redis}",
                         name + ":",
-                        "queues: {mails: {" + settings
-                                + "}}\n  caches: {views: {ttl: 1h, strategy: WriteBehind}}");
+                        "queues: {mails: {" + settings + "}}\n  caches: {views: {ttl: 1h, strategy: WriteBehind}}");
         PolicyDocument document = world.published(name);
         Map.Entry<String, ClusterEntry> redis =
                 document.clusters().entrySet().iterator().next();
@@ -148,11 +147,20 @@ class QueueMonitorMockTest {
         mails.addAll(List.of(NewJob.of("a"), NewJob.of("b").withId("b")));
         mails.work(job -> {});
 
-        awaitStatus(status -> assertThat(status.getQueues()).extracting("waiting", "throttled").containsExactly(tuple(1L, true)));
-        assertThat(world.metrics().get("redtier.policy.queue.throttled").tag("namespace", namespace).gauge().value()).isEqualTo(1);
+        awaitStatus(status -> assertThat(status.getQueues())
+                .extracting("waiting", "throttled")
+                .containsExactly(tuple(1L, true)));
+        assertThat(world.metrics()
+                        .get("redtier.policy.queue.throttled")
+                        .tag("namespace", namespace)
+                        .gauge()
+                        .value())
+                .isEqualTo(1);
 
         assertThat(mails.cancel("b")).isTrue();
-        awaitStatus(status -> assertThat(status.getQueues()).extracting("waiting", "throttled").containsExactly(tuple(0L, null)));
+        awaitStatus(status -> assertThat(status.getQueues())
+                .extracting("waiting", "throttled")
+                .containsExactly(tuple(0L, null)));
     }
 
     @Test

@@ -61,9 +61,29 @@ public record QueueEntry(
     }
 
     /** Creates a queue without a rate. */
-    public QueueEntry(String cluster, String policy, String keyPrefix, int workers, int maxAttempts, Backoff backoff,
-            Duration visibilityTimeout, Duration keepCompleted, int maxDeadLetters, boolean paused) {
-        this(cluster, policy, keyPrefix, workers, maxAttempts, backoff, visibilityTimeout, keepCompleted, maxDeadLetters, paused, null);
+    public QueueEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            int workers,
+            int maxAttempts,
+            Backoff backoff,
+            Duration visibilityTimeout,
+            Duration keepCompleted,
+            int maxDeadLetters,
+            boolean paused) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                workers,
+                maxAttempts,
+                backoff,
+                visibilityTimeout,
+                keepCompleted,
+                maxDeadLetters,
+                paused,
+                null);
     }
 
     /** Jackson omits a value that this filter equals, so existing documents keep their revision. */

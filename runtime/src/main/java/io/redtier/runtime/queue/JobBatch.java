@@ -32,7 +32,14 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
 
     private static final byte[] EMPTY = {};
     private static final Script BATCH = Script.load(
-            "queue_clock", "queue_end", "queue_group", "queue_attempt", "queue_take", "queue_idle", "queue_rate", "queue_batch");
+            "queue_clock",
+            "queue_end",
+            "queue_group",
+            "queue_attempt",
+            "queue_take",
+            "queue_idle",
+            "queue_rate",
+            "queue_batch");
 
     /** A job whose handler has succeeded, with the event that announces this. */
     record Completion(Reserved job, byte[] event) {}
@@ -141,7 +148,9 @@ record JobBatch(List<Completion> completions, List<Reserved> reserved, Claim cla
                 claim.scan() ? bytes(GRACE.toMillis()) : EMPTY,
                 bytes(claim.lost()),
                 bytes(claim.instance().name()),
-                bytes(claim.instance().running()), rate == null ? EMPTY : bytes(rate.burst()), rate == null ? EMPTY : bytes(rate.millisPerBurst()));
+                bytes(claim.instance().running()),
+                rate == null ? EMPTY : bytes(rate.burst()),
+                rate == null ? EMPTY : bytes(rate.millisPerBurst()));
         for (Completion completion : completions) {
             Collections.addAll(
                     arguments,

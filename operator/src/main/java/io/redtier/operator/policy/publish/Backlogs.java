@@ -33,7 +33,14 @@ public record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues
 
     /** @param sinceMillis since when the oldest waiting job has been due; 0 if no job waits */
     public record Jobs(
-            long waiting, long running, long delayed, long dead, long ageMillis, long sinceMillis, long deleted, boolean throttled) {
+            long waiting,
+            long running,
+            long delayed,
+            long dead,
+            long ageMillis,
+            long sinceMillis,
+            long deleted,
+            boolean throttled) {
         Jobs plusUnfinished(Jobs other) {
             Jobs older = other.waiting == 0 || (waiting > 0 && sinceMillis <= other.sinceMillis) ? this : other;
             return new Jobs(
@@ -43,7 +50,8 @@ public record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues
                     dead,
                     older.ageMillis,
                     older.sinceMillis,
-                    deleted, throttled || other.throttled);
+                    deleted,
+                    throttled || other.throttled);
         }
     }
 
@@ -110,7 +118,8 @@ public record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues
                                 number(reply, 3),
                                 number(reply, 4),
                                 number(reply, 5),
-                                number(reply, 6), number(reply, 7) == 1))));
+                                number(reply, 6),
+                                number(reply, 7) == 1))));
         Map<String, Changes> writeBehind = new TreeMap<>();
         part.caches().forEach((name, cache) -> eval(redis, cache.cluster(), partitions(name, cache))
                 .forEach(reply -> writeBehind.merge(
