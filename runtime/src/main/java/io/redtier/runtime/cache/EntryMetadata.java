@@ -24,7 +24,8 @@ record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags 
     /** With the bits 10 at its top, {@code loadMillis} holds the value's TTL in its lowest 29 bits. */
     private static final int HAS_TTL = 0b10 << 30;
 
-    private static final int IN_SECONDS = 1 << 29;
+    /** Set if that TTL is in seconds, because it is too long for ms. */
+    private static final int COARSE_BIT = 1 << 29;
 
     EntryMetadata(long generation, long expiresAt, int loadMillis) {
         this(generation, expiresAt, loadMillis, null);
@@ -32,12 +33,12 @@ record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags 
 
     /** Returns metadata that tell the age of a value. */
     static EntryMetadata dated(long generation, long now, long ttlMillis, EntryTags tags) {
-        int ttl = (int) (ttlMillis < IN_SECONDS ? ttlMillis : IN_SECONDS | Math.min(ttlMillis / 1000, IN_SECONDS - 1));
+        int ttl = (int) (ttlMillis < COARSE_BIT ? ttlMillis : COARSE_BIT | Math.min(ttlMillis / 1000, COARSE_BIT - 1));
         return new EntryMetadata(generation, now + millis(ttl), HAS_TTL | ttl, tags);
     }
 
     private static long millis(int ttl) {
-        return (ttl & (IN_SECONDS - 1)) * ((ttl & IN_SECONDS) == 0 ? 1L : 1000L);
+        return (ttl & (COARSE_BIT - 1)) * ((ttl & COARSE_BIT) == 0 ? 1L : 1000L);
     }
 
     /** Returns for how many more ms a value is fresh; 0 if it is stale, or if its age is unknown. */
