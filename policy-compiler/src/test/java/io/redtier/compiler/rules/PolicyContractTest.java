@@ -44,6 +44,8 @@ class PolicyContractTest {
     private static final Map<String, String> WIDER_BOUNDS = Map.ofEntries(
             Map.entry("caches/ttl", SHORTER),
             Map.entry("caches/negativeTtl", SHORTER),
+            Map.entry("caches/staleIfError/freshFor", SHORTER),
+            Map.entry("caches/staleIfError/retryAfter", SHORTER),
             Map.entry("caches/stampedeProtection/lease", SHORTER),
             Map.entry("caches/onRedisFailure/staleFor", SHORTER),
             Map.entry("limits/rate/window", SHORTER),
@@ -89,7 +91,7 @@ class PolicyContractTest {
                 loadLimit: {maxConcurrent: 1, maxQueued: 1, queueTimeout: 1s}
               stale:
                 ttl: 1h
-                staleIfError: {freshFor: 1ms, retryAfter: 1s}
+                staleIfError: {freshFor: 100ms, retryAfter: 1s}
               behind:
                 ttl: 1h
                 strategy: WriteBehind
