@@ -39,7 +39,7 @@ class QueueEntryTest {
     }
 
     private static QueueEntry withRate(int limit, String window) {
-        String rate = "\"rate\":{\"limit\":%d,\"window\":\"%s\"},".formatted(limit, window);
+        String rate = "\"rate\":{\"limit\":%s,\"window\":\"%s\"},".formatted(limit, window);
         String json = json(Documents.queue(1, Duration.ofSeconds(30)))
                 .replace("\"keepCompleted\"", rate + "\"keepCompleted\"");
         return PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8))
