@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -247,5 +248,18 @@ class StaleIfErrorIT {
             })
     void invalidSettingsNameTheField(String fields) {
         assertThatThrownBy(() -> start(fields)).hasMessageContaining("products.staleIfError");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Path.class)
+    void notFoundRemovesTheValueAfterTheLeaseHasExpired(Path path) {
+        storeStale(start(STALE + ", \"negativeTtl\": \"1h\", \"stampedeProtection\": {\"lease\": \"100ms\"}"));
+        Supplier<Price> slowlyNotFound = () -> new CompletableFuture<Price>()
+                .completeOnTimeout(null, 250, TimeUnit.MILLISECONDS)
+                .join();
+
+        assertThat(read(path, slowlyNotFound)).isNull();
+
+        assertThatThrownBy(() -> read(path, this::down)).hasStackTraceContaining("origin is down");
     }
 }

@@ -182,7 +182,10 @@ final class AsyncLoads {
         CacheSnapshot<T> snapshot = load.snapshot();
         EncodedEntry<T> encoded = load.item(
                 value, snapshot.meters().loaded(nanos), snapshot.policy().ttl());
-        return write(load, encoded);
+        return write(load, encoded)
+                .thenCompose(stored -> !stored && load.removesStale(encoded)
+                        ? write(load, null)
+                        : CompletableFuture.completedFuture(stored));
     }
 
     /** @param encoded null deletes the previous value */

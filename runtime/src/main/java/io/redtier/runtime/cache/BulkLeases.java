@@ -69,7 +69,11 @@ final class BulkLeases<T> {
 
     /** Deletes the stale value of a key. */
     void remove(String key) {
-        new LeasedLoad<>(snapshot, key, stores.get(key), owner, version, marks.get(key)).remove();
+        load(key).remove();
+    }
+
+    private LeasedLoad<T> load(String key) {
+        return new LeasedLoad<>(snapshot, key, stores.get(key), owner, version, marks.get(key));
     }
 
     boolean holds(String key) {
@@ -102,6 +106,11 @@ final class BulkLeases<T> {
         }
         held.removeAll(toStore.keySet());
         store(toStore);
+        toStore.forEach((key, encoded) -> {
+            if (!hasStored(key) && load(key).removesStale(encoded)) {
+                remove(key);
+            }
+        });
     }
 
     private void store(Map<String, EncodedEntry<T>> toStore) {

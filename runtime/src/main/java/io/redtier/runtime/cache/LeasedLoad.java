@@ -86,7 +86,19 @@ record LeasedLoad<T>(
      * @return whether the value is stored; not if the lease has expired or Redis is unavailable
      */
     boolean store(T value, int loadMillis, Duration atMost) {
-        return write(item(value, loadMillis, atMost));
+        EncodedEntry<T> encoded = item(value, loadMillis, atMost);
+        boolean stored = write(encoded);
+        if (!stored && removesStale(encoded)) {
+            remove();
+        }
+        return stored;
+    }
+
+    /** Returns whether an entry is a "not found", which must remove the stale value even if it cannot be stored. */
+    boolean removesStale(EncodedEntry<T> encoded) {
+        return store.reloads()
+                && encoded != null
+                && snapshot.codec().isAbsence(encoded.value().value());
     }
 
     /** Deletes the previous value, and releases the lease. */
