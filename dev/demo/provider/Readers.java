@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -13,7 +14,9 @@ public final class Readers {
     private static final int READERS = 40;
 
     public static void main(String[] arguments) {
-        Cache<String> rates = Redtier.builder().build().cache("rates", String.class);
+        // On a busy machine, a slow reply of Redis would otherwise send readers to the provider.
+        Redtier redtier = Redtier.builder().commandTimeout(Duration.ofSeconds(10)).build();
+        Cache<String> rates = redtier.cache("rates", String.class);
         ExecutorService threads = Executors.newFixedThreadPool(READERS);
         for (int i = 0; i < READERS; i++) {
             int reader = i;

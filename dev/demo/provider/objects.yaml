@@ -27,7 +27,12 @@ spec:
   targetRefs: [{kind: Deployment, name: worker}, {kind: Deployment, name: readers}]
   keyPrefix: "provider:"
   caches:
-    rates: {ttl: 1h, staleIfError: {freshFor: 5s, retryAfter: 5s}}
+    rates:
+      ttl: 1h
+      staleIfError: {freshFor: 5s, retryAfter: 5s}
+      # With the default Bypass, one slow reply of Redis would send a reader to the failing provider.
+      nearCache: {enabled: true, ttl: 5s}
+      onRedisFailure: {mode: ServeStale, staleFor: 5m}
   queues:
     mails: {rate: {limit: 20, window: 1s}, visibilityTimeout: 15s, maxAttempts: 5}
 ---
