@@ -262,4 +262,30 @@ class StaleIfErrorIT {
 
         assertThatThrownBy(() -> read(path, this::down)).hasStackTraceContaining("origin is down");
     }
+
+    @Test
+    void reloadsThatWaitedForTheLoadLimitKeepThePause() throws InterruptedException {
+        Cache<Price> cache = start(STALE + ", \"stampedeProtection\": {\"lease\": \"200ms\"},"
+                + " \"loadLimit\": {\"maxConcurrent\": 1, \"queueTimeout\": \"30s\"}");
+        storeStale(cache);
+        CompletableFuture<Void> occupied = new CompletableFuture<>();
+        CompletableFuture<Price> slow = new CompletableFuture<>();
+        CompletableFuture<?> other = inThread(() -> cache.get("other", key -> {
+            occupied.complete(null);
+            return slow.join();
+        }));
+        occupied.join();
+        List<CompletableFuture<Object>> readers = new ArrayList<>();
+        for (Path path : List.of(Path.ASYNC, Path.BLOCKING, Path.BULK, Path.ASYNC)) {
+            readers.add(inThread(() -> read(path, this::down)));
+            // The lease expires, so that the next reader also becomes a reload.
+            Thread.sleep(300);
+        }
+
+        slow.complete(NEW);
+        other.join();
+
+        assertThat(readers.stream().map(CompletableFuture::join)).containsOnly(OLD);
+        assertThat(failures).hasValue(1);
+    }
 }

@@ -134,7 +134,6 @@ final class AsyncLoads {
         try {
             loaded = call(load, miss.key(), loader);
         } catch (RuntimeException | Error e) {
-            load.freeSlot();
             loaded = CompletableFuture.failedFuture(e);
         }
         return loaded.thenCompose(
@@ -142,15 +141,17 @@ final class AsyncLoads {
                             miss.share(load, value, stored);
                             return miss.loaded(value);
                         }))
-                .exceptionallyCompose(failure -> endFailed(miss, AsyncOperations.cause(failure))
+                .exceptionallyCompose(failure -> endFailed(miss, load, AsyncOperations.cause(failure))
                         .thenCompose(released -> {
                             load.fail(AsyncOperations.cause(failure));
                             return CompletableFuture.failedFuture(AsyncOperations.cause(failure));
                         }));
     }
 
-    private <T> CompletableFuture<?> endFailed(Miss<T> miss, Throwable failure) {
-        return miss.failed(failure) ? write(miss.lease(), null) : release(miss);
+    private <T> CompletableFuture<?> endFailed(Miss<T> miss, Load load, Throwable failure) {
+        boolean answer = miss.failed(failure);
+        load.freeSlot();
+        return answer ? write(miss.lease(), null) : release(miss);
     }
 
     /** The loader's value, or its failure, among the callbacks: its own thread may be one that must not be held up. */
@@ -163,8 +164,8 @@ final class AsyncLoads {
         }
         CompletionStage<?> unused =
                 stage.whenComplete((value, failure) -> operations.callbacks().execute(() -> {
-                    load.freeSlot();
                     if (failure == null) {
+                        load.freeSlot();
                         result.complete(value);
                     } else {
                         result.completeExceptionally(AsyncOperations.cause(failure));

@@ -296,6 +296,7 @@ final class BulkRead<T> {
     }
 
     private void renewLeases() {
+        missing().forEach(reloads::cancelIfPaused);
         try {
             acquire(missing().stream().filter(key -> !unreachable.contains(key)).toList(), (key, value) -> {});
         } catch (RedisUnavailableException e) {

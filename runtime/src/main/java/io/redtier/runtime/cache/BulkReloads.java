@@ -35,6 +35,13 @@ final class BulkReloads<T> {
         return null;
     }
 
+    /** Makes the next request find the stale value again, if another reload has failed meanwhile. */
+    void cancelIfPaused(String key) {
+        if (contains(key) && stale(key).isPaused()) {
+            stores.put(key, snapshot.store(key));
+        }
+    }
+
     boolean contains(String key) {
         return stores.get(key).reloads();
     }

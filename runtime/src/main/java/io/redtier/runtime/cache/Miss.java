@@ -90,7 +90,8 @@ final class Miss<T> {
     /** Prepares a request for the lease, with what this process now knows about invalidations. */
     LeasedLoad<T> nextAttempt() {
         lease = LeasedLoad.of(snapshot, key, lease == null ? CacheSnapshot.newOwner() : lease.owner());
-        if (reloads()) {
+        // During a pause, the request finds the stale value again.
+        if (reloads() && !stale().isPaused()) {
             lease = lease.reloading(staleParts);
         }
         return lease;
@@ -250,9 +251,10 @@ final class Miss<T> {
             share(load, value, stored);
             return loaded(value);
         } catch (Throwable e) {
-            load.freeSlot();
             try {
-                if (failed(e)) {
+                boolean answer = failed(e);
+                load.freeSlot();
+                if (answer) {
                     lease.remove();
                 } else if (granted) {
                     lease.release();
@@ -281,7 +283,7 @@ final class Miss<T> {
         return reloads() && stale().replaces(failure);
     }
 
-    /** Reports the loader's exception, and returns whether it is an answer that removes the stale value. */
+    /** Reports the loader's exception before its slot is freed. Returns whether it is an answer that removes the value. */
     boolean failed(Throwable failure) {
         if (!reloads() || lease == null) {
             return false;
