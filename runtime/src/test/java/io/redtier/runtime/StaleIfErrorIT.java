@@ -288,4 +288,24 @@ class StaleIfErrorIT {
         assertThat(readers.stream().map(CompletableFuture::join)).containsOnly(OLD);
         assertThat(failures).hasValue(1);
     }
+
+    @Test
+    void overlappingBulkReadsReloadEachKeyOnce() {
+        Cache<Price> cache = start(STALE);
+        List<String> own = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+        own.forEach(key -> cache.put(key, OLD));
+        for (int round = 0; round < 40; round++) {
+            storeStale(cache);
+            List<String> loaded = Collections.synchronizedList(new ArrayList<>());
+            BulkCacheLoader<Price> failing = keys -> {
+                loaded.addAll(keys);
+                throw new IOException("origin is down");
+            };
+            own.stream()
+                    .map(key -> inThread(() -> cache.getAll(List.of(key, "k"), failing)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            assertThat(loaded).contains("k").doesNotHaveDuplicates();
+        }
+    }
 }

@@ -260,6 +260,13 @@ final class BulkRead<T> {
 
     /** Loads all keys that are still missing. */
     private void load(BulkWait wait, boolean waited) {
+        if (snapshot.policy().staleIfError() != null && !missing().stream().allMatch(leases::holds)) {
+            // A key for which another caller is still asking Redis may have a stale value.
+            renewLeases();
+            if (missing().isEmpty()) {
+                return;
+            }
+        }
         CompletableFuture<Turn> start = wait.load(
                 missing().stream().filter(key -> !reloads.contains(key)).collect(Collectors.toSet()));
         boolean renews = waited || !start.isDone();
