@@ -77,7 +77,7 @@ final class Leases {
                 "lease-expired",
                 "Lease expired",
                 409,
-                "the lease has expired, was used before, or belongs to another key, so nothing was changed; if loads"
+                "the lease has expired, was used before, or belongs to another key, so nothing was stored; if loads"
                         + " take this long, increase stampedeProtection.lease of cache \"" + call.name() + "\"");
     }
 
