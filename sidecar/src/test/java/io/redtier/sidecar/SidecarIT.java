@@ -220,7 +220,11 @@ class SidecarIT {
         socket.sendText("hello", true).get(30, TimeUnit.SECONDS);
         assertThat(answer.get(30, TimeUnit.SECONDS)).isEqualTo("echo hello");
         socket.abort();
-        assertThat(get("/metrics", true).body()).contains("redtier_sidecar_open_requests 0.0");
+        assertThat(get("/metrics", true).body())
+                .contains(
+                        "redtier_sidecar_open_requests 0.0",
+                        "redtier_sidecar_memory_cached_bytes ",
+                        "redtier_sidecar_memory_reserved_bytes ");
     }
 
     @Test

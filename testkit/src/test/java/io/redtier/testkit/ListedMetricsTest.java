@@ -38,7 +38,7 @@ class ListedMetricsTest {
     private static final QueueStats EMPTY = new QueueStats(0, 0, 0, 0, Duration.ZERO);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Others see to them: it takes replicas, a lost worker, a flood, a token issuer or a forged document, and one is the sidecar's. */
+    /** Others see to them: it takes replicas, a lost worker, a flood, a token issuer or a forged document, and some are the sidecar's. */
     private static final Set<String> RARE = Set.of(
             "redtier_document_errors_total",
             "redtier_limit_in_memory_total",
@@ -48,6 +48,8 @@ class ListedMetricsTest {
             "redtier_queue_dead_letters_deleted_total",
             "redtier_ratelimit_checks_total",
             "redtier_redis_reads_total",
+            "redtier_sidecar_memory_cached_bytes",
+            "redtier_sidecar_memory_reserved_bytes",
             "redtier_sidecar_open_requests",
             "redtier_sidecar_shed_total");
 
