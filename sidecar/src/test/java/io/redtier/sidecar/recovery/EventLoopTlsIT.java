@@ -57,7 +57,7 @@ class EventLoopTlsIT {
             RestartableRedis node = world.redis.dataNodes.get(0);
             int[] remaining = {world.awaitLoop("ann")};
             world.redis.setPassword("second");
-            node.run("CLIENT", "KILL", "ID", LoopWorld.loopConnections(node).get(0));
+            LoopWorld.loopConnections(node).forEach(id -> node.run("CLIENT", "KILL", "ID", id));
             // The event loop notices the closed connection before it responds.
             world.get("/free");
 
