@@ -69,7 +69,7 @@ class NamedTestsTest {
             Path sources = ROOT.resolve(module).resolve("src/test/java");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {
-                    files.forEach(all::add);
+                    files.filter(Files::isRegularFile).forEach(all::add);
                 }
             }
         }
