@@ -30,6 +30,7 @@ nav:
           - change-mode.md
           - migrate.md
           - migration-sources.md
+          - migrate-bitnami.md
           - standby.md
       - Network and security:
           - networking.md
