@@ -1,9 +1,8 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.redtier.compiler.advice.RecordAnnotation;
 import io.redtier.compiler.advice.RecordingLength;
-import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RecordingStatus;
 import io.redtier.kubectl.advice.AdviceText;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
         description = "Records a sample of a policy's traffic, and predicts what other TTLs or rates would do. Applies"
                 + " nothing. Run it again without --for to resume, or to show the last report.")
 final class AdviseCommand extends ClusterCommand {
-    private static final String ANNOTATION = Policy.Options.RECORD_ANNOTATION;
+    private static final String ANNOTATION = RecordRequest.ANNOTATION;
     private static final Duration DEFAULT_DURATION = Duration.ofMinutes(10);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
@@ -77,7 +76,7 @@ final class AdviseCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        if (duration != null && (cancel || duration.compareTo(RecordAnnotation.MIN_DURATION) < 0)) {
+        if (duration != null && (cancel || duration.compareTo(RecordRequest.MIN_DURATION) < 0)) {
             throw new PluginFailure(
                     ExitCode.USAGE,
                     cancel ? "--cancel takes no --for; omit one of them" : "--for is too short; use 10s or more");
@@ -93,7 +92,7 @@ final class AdviseCommand extends ClusterCommand {
                 || policy.answer().map(RecordingStatus::getCompletionTime).isEmpty()) {
             RecordingLength.warnings(
                             policy.object().path("spec"),
-                            RecordAnnotation.duration(request).orElseThrow())
+                            RecordRequest.parse(request).map(RecordRequest::duration).orElseThrow())
                     .forEach(warning -> terminal.say("warning: " + warning));
         }
         RecordingStatus status = await(kubectl, terminal, policy, request, any -> true);
@@ -147,7 +146,7 @@ final class AdviseCommand extends ClusterCommand {
 
     /** Returns whether the policy has the recording that the user means. A running recording is never replaced. */
     private boolean resumable(Found policy) {
-        Optional<Duration> requested = RecordAnnotation.duration(policy.request());
+        Optional<Duration> requested = RecordRequest.parse(policy.request()).map(RecordRequest::duration);
         Optional<RecordingStatus> answer = policy.answer();
         if (requested.isEmpty() || answer.map(RecordingStatus::getError).isPresent()) {
             return false;
@@ -176,7 +175,7 @@ final class AdviseCommand extends ClusterCommand {
                 && !policy.object().at("/spec/mode").asText().equals("Shadow")) {
             terminal.say("note: rejected clients retry, which distorts a recording; consider spec.mode: Shadow");
         }
-        String request = RecordAnnotation.write(duration == null ? DEFAULT_DURATION : duration, Instant.now());
+        String request = RecordRequest.of(duration == null ? DEFAULT_DURATION : duration, Instant.now()).format();
         kubectl.annotate(policy.kind(), policy.name(), ANNOTATION, request);
         return request;
     }

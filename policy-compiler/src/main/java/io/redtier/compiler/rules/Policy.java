@@ -1,5 +1,9 @@
 package io.redtier.compiler.rules;
 
+import io.redtier.compiler.requests.PurgeRequest;
+import io.redtier.compiler.requests.QueueRequest;
+import io.redtier.compiler.requests.QuotaRequest;
+import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.compiler.routes.Attachment;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition;
@@ -95,20 +99,17 @@ public record Policy(
      * @param keyPrefix of its caches, locks and queues; null for a RateLimitPolicy
      * @param suspended whether its limits let all through for now, or its caches ask the loader at every read
      * @param emptyRequest whose caches a person wants to be empty
-     * @param request the annotation of a RateLimitPolicy's {@link QuotaRequest} or a CachePolicy's {@link #QUEUE_ANNOTATION}, or an
+     * @param request the annotation of a RateLimitPolicy's {@link QuotaRequest} or a CachePolicy's {@link QueueRequest}, or an
      *     empty string
-     * @param recording the annotation {@link #RECORD_ANNOTATION}, or an empty string
+     * @param recording the annotation of a {@link RecordRequest}, or an empty string
      */
     public record Options(
             boolean topKeys,
             String keyPrefix,
             boolean suspended,
-            EmptyRequest emptyRequest,
+            PurgeRequest emptyRequest,
             String request,
-            String recording) {
-        public static final String QUEUE_ANNOTATION = "redtier.io/queue";
-        public static final String RECORD_ANNOTATION = "redtier.io/record";
-    }
+            String recording) {}
 
     /**
      * One place in a policy that names a RedisCluster.

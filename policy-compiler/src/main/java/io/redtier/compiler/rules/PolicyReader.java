@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.redtier.compiler.requests.PurgeRequest;
+import io.redtier.compiler.requests.QueueRequest;
+import io.redtier.compiler.requests.QuotaRequest;
+import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.compiler.routes.Attachment;
 import io.redtier.compiler.rules.Policy.ClusterUse;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
@@ -87,7 +91,7 @@ public final class PolicyReader {
                 PolicyPart.EMPTY,
                 new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()),
                 new Policy.Options(
-                        content.path("reportTopKeys").asBoolean(true), null, false, EmptyRequest.NONE, "", ""));
+                        content.path("reportTopKeys").asBoolean(true), null, false, PurgeRequest.NONE, "", ""));
     }
 
     private static Policy.Metadata metadata(ObjectMeta metadata) {
@@ -130,7 +134,7 @@ public final class PolicyReader {
                         PolicyFragment.isSuspended(spec),
                         emptyRequest(kind, metadata),
                         request(kind, metadata),
-                        annotation(metadata, Policy.Options.RECORD_ANNOTATION)));
+                        annotation(metadata, RecordRequest.ANNOTATION)));
     }
 
     private static List<String> doubts(JsonNode spec, PolicyPart part) {
@@ -147,7 +151,7 @@ public final class PolicyReader {
 
     private static String request(PolicyKind kind, ObjectMeta metadata) {
         return annotation(
-                metadata, kind == PolicyKind.CACHE ? Policy.Options.QUEUE_ANNOTATION : QuotaRequest.ANNOTATION);
+                metadata, kind == PolicyKind.CACHE ? QueueRequest.ANNOTATION : QuotaRequest.ANNOTATION);
     }
 
     private static String annotation(ObjectMeta metadata, String annotation) {
@@ -156,10 +160,10 @@ public final class PolicyReader {
                 : metadata.getAnnotations().getOrDefault(annotation, "");
     }
 
-    private static EmptyRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {
+    private static PurgeRequest emptyRequest(PolicyKind kind, ObjectMeta metadata) {
         return kind != PolicyKind.CACHE || metadata.getAnnotations() == null
-                ? EmptyRequest.NONE
-                : new EmptyRequest(metadata.getAnnotations().getOrDefault(EmptyRequest.ANNOTATION, ""));
+                ? PurgeRequest.NONE
+                : new PurgeRequest(metadata.getAnnotations().getOrDefault(PurgeRequest.ANNOTATION, ""));
     }
 
     private static List<ClusterUse> uses(PolicyId id, JsonNode spec) {

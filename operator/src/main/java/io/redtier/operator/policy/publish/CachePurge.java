@@ -1,8 +1,8 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.rules.ClusterId;
-import io.redtier.compiler.rules.EmptyRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.compiler.rules.Resolution.InForce;
@@ -69,8 +69,8 @@ public class CachePurge {
     /** Does what the annotation asks for, unless the status says that it was done. */
     public Outcome emptyIfRequested(Policy policy, Collection<PublishResult> targets, PolicyStatus before) {
         EmptiedStatus last = before == null ? null : before.getEmptied();
-        EmptyRequest request = policy.options().emptyRequest();
-        if (request.equals(EmptyRequest.NONE) || last != null && request.value().equals(last.getRequest())) {
+        PurgeRequest request = policy.options().emptyRequest();
+        if (request.equals(PurgeRequest.NONE) || last != null && request.value().equals(last.getRequest())) {
             return new Outcome(last, false, Optional.empty(), Optional.empty());
         }
         Map<String, CacheEntry> caches = inForce(policy, targets);
@@ -89,16 +89,16 @@ public class CachePurge {
             return trouble(
                     last,
                     CachesNotEmptied.UNKNOWN_CACHE,
-                    "the annotation " + EmptyRequest.ANNOTATION
+                    "the annotation " + PurgeRequest.ANNOTATION
                             + " names no cache of this policy. Set it to a timestamp to purge all caches, or"
                             + " purge one with: "
-                            + EmptyRequest.ANNOTATION + "=" + first + "/$(date +%s)");
+                            + PurgeRequest.ANNOTATION + "=" + first + "/$(date +%s)");
         }
         caches.keySet().retainAll(named.get());
         return outcome(request, caches, empty(caches), last);
     }
 
-    private Outcome invalidateTags(EmptyRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
+    private Outcome invalidateTags(PurgeRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
         Optional<String> invalid = request.tags().stream()
                 .flatMap(tag -> TagNames.problem(tag).stream())
                 .findFirst();
@@ -106,14 +106,14 @@ public class CachePurge {
             return trouble(
                     last,
                     CachesNotEmptied.INVALID_TAG,
-                    "the annotation " + EmptyRequest.ANNOTATION + " is invalid: " + invalid.get());
+                    "the annotation " + PurgeRequest.ANNOTATION + " is invalid: " + invalid.get());
         }
         caches.values().removeIf(cache -> !cache.hasTags());
         if (caches.isEmpty()) {
             return trouble(
                     last,
                     CachesNotEmptied.TAGS_NOT_ENABLED,
-                    "the annotation " + EmptyRequest.ANNOTATION
+                    "the annotation " + PurgeRequest.ANNOTATION
                             + " names tags, but no cache of this policy enables tags; purge whole caches instead");
         }
         long[] hashes = TagNames.hashes(request.tags());
@@ -140,7 +140,7 @@ public class CachePurge {
     }
 
     private Outcome outcome(
-            EmptyRequest request, Map<String, CacheEntry> caches, Map<String, String> problems, EmptiedStatus last) {
+            PurgeRequest request, Map<String, CacheEntry> caches, Map<String, String> problems, EmptiedStatus last) {
         if (!problems.isEmpty()) {
             Outcome failed = trouble(
                     last,

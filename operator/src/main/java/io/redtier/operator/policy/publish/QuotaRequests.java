@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyPart;
-import io.redtier.compiler.rules.QuotaRequest;
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.SubjectUsageStatus;

@@ -3,8 +3,8 @@ package io.redtier.operator.policy.queues;
 import static io.redtier.operator.policy.publish.QueueRedis.list;
 import static io.redtier.operator.policy.publish.QueueRedis.number;
 
+import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.crds.policy.DeadLetterStatus;
-import io.redtier.operator.policy.model.QueueRequest;
 import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.operator.policy.publish.QueueRedis.UnavailableException;
 import io.redtier.operator.policy.redis.LuaCall;

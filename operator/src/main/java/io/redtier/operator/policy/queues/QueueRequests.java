@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.queues;
 
+import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.crds.policy.QueueRequestStatus;
-import io.redtier.operator.policy.model.QueueRequest;
 import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.operator.policy.publish.QueueRedis.UnavailableException;
 import io.redtier.operator.status.Brief;

@@ -1,9 +1,9 @@
 package io.redtier.operator.policy.recording;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.redtier.compiler.advice.RecordAnnotation;
 import io.redtier.compiler.advice.Report;
 import io.redtier.compiler.advice.Traffic;
+import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.PolicyStatus;
@@ -93,11 +93,11 @@ public class PolicyRecordings {
     }
 
     private RecordingStatus start(RecordedPolicy recorded, String annotation) {
-        Optional<Duration> duration = RecordAnnotation.duration(annotation);
+        Optional<Duration> duration = RecordRequest.parse(annotation).map(RecordRequest::duration);
         if (duration.isEmpty()) {
             return failed(
                     annotation,
-                    "the annotation " + Policy.Options.RECORD_ANNOTATION
+                    "the annotation " + RecordRequest.ANNOTATION
                             + " is malformed; use <duration>/<Unix time> with a"
                             + " duration from 10s to 24h, or kubectl redtier advise");
         }

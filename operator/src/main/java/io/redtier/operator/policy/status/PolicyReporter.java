@@ -3,15 +3,16 @@ package io.redtier.operator.policy.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.redtier.compiler.requests.PurgeRequest;
+import io.redtier.compiler.requests.QueueRequest;
+import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.compiler.rules.ClusterId;
-import io.redtier.compiler.rules.EmptyRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.compiler.rules.PublishedNames;
-import io.redtier.compiler.rules.QuotaRequest;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.ConditionType;
 import io.redtier.crds.conditions.EventReason;
@@ -22,7 +23,6 @@ import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.policy.EmptiedStatus;
-import io.redtier.operator.policy.model.QueueRequest;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.Conditions;
@@ -239,7 +239,7 @@ public class PolicyReporter {
         events.record(
                 policy,
                 PolicyEvent.CACHES_EMPTIED,
-                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + EmptyRequest.ANNOTATION
+                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION
                         + "=" + emptied.getRequest());
     }
 

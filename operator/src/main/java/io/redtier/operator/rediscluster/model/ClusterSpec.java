@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.model;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.compiler.directives.DirectiveNames;
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;
@@ -14,7 +15,6 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.crds.rediscluster.TlsSpec;
 import io.redtier.operator.migration.model.Following;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
@@ -97,7 +97,8 @@ public final class ClusterSpec {
     public static Optional<FailoverRequest> failoverRequest(RedisCluster cluster, Instant now) {
         return Optional.ofNullable(cluster.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(FailoverRequest.ANNOTATION))
-                .flatMap(value -> FailoverRequest.parse(value, now.getEpochSecond()));
+                .flatMap(FailoverRequest::parse)
+                .filter(request -> request.isWithin(FailoverRequest.LIFETIME, now));
     }
 
     public static boolean hasPassword(RedisCluster cluster) {

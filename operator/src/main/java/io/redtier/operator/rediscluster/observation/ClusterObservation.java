@@ -1,11 +1,11 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.plan.Deferred;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.Plan;
@@ -163,7 +163,11 @@ public record ClusterObservation(
     /** The same with the failover that a person asks for, once there is nothing else to do. */
     public ClusterObservation with(Optional<FailoverRequest> request) {
         return request.filter(one -> isCalm() && !isReadOnlyCopy())
-                .flatMap(one -> one.step(topology.groups()))
+                .flatMap(one -> topology.groups().stream()
+                        .filter(group -> group.primary().equals(one.pod())
+                                && !group.replicas().isEmpty())
+                        .findFirst())
+                .flatMap(group -> group.handover().apply("an administrator requested a switchover"))
                 .map(step -> with(List.of(step), later, approvalNeeded))
                 .orElse(this);
     }

@@ -1,9 +1,9 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
@@ -16,7 +17,6 @@ import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.placement.NodeSpread.Group;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
@@ -189,12 +189,11 @@ public final class SpreadStep {
     }
 
     private boolean wasSwitchedOverByUser(Subject subject) {
-        String request = Optional.ofNullable(subject.cluster().getMetadata().getAnnotations())
+        return Optional.ofNullable(subject.cluster().getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(FailoverRequest.ANNOTATION))
-                .orElse("");
-        String seconds = request.substring(request.indexOf('/') + 1);
-        return seconds.matches("[0-9]{1,10}")
-                && Math.abs(clock.instant().getEpochSecond() - Long.parseLong(seconds)) < PROMOTE_AGAIN.toSeconds();
+                .flatMap(FailoverRequest::parse)
+                .filter(request -> request.isWithin(PROMOTE_AGAIN, clock.instant()))
+                .isPresent();
     }
 
     private PodMoves moves(Subject subject, List<PodRef> peers, List<Node> nodes) {

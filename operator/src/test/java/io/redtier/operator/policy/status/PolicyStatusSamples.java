@@ -3,10 +3,10 @@ package io.redtier.operator.policy.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.routes.Attachment;
 import io.redtier.compiler.rules.Acceptance;
 import io.redtier.compiler.rules.ClusterId;
-import io.redtier.compiler.rules.EmptyRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.Policy.ClusterUse;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
@@ -49,7 +49,7 @@ public final class PolicyStatusSamples {
             List.of(new ClusterUse("spec.clusterRef", CLUSTER, Purpose.DEFAULT)),
             PolicyPart.EMPTY,
             new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
-            new Policy.Options(true, "catalog:", false, EmptyRequest.NONE, "", ""));
+            new Policy.Options(true, "catalog:", false, PurgeRequest.NONE, "", ""));
     static final String REVISION = document(CATALOG).revision();
     static final Acceptance ACCEPTED = Acceptance.accepted(List.of());
     static final Acceptance CONFLICTED = Acceptance.rejected(Accepted.CONFLICTED, "spec.caches.x: taken");

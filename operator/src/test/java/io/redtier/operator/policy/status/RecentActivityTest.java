@@ -2,8 +2,8 @@ package io.redtier.operator.policy.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.routes.Attachment;
-import io.redtier.compiler.rules.EmptyRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyKind;
@@ -110,7 +110,7 @@ public class RecentActivityTest {
                 List.of(),
                 PolicyPart.EMPTY,
                 new Policy.Validation(Accepted.ACCEPTED, List.of(), List.of()),
-                new Policy.Options(topKeys, null, false, EmptyRequest.NONE, "", ""));
+                new Policy.Options(topKeys, null, false, PurgeRequest.NONE, "", ""));
     }
 
     private static PolicyStatus show(Policy policy, PolicyStatus before, Instant now, InstanceReport... reports) {

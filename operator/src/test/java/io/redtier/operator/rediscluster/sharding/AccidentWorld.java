@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.discard.Discard;
 import io.redtier.operator.rediscluster.discard.Histories;
@@ -9,7 +10,6 @@ import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ShardedObservation;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.rollout.RollingSet;

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
+import io.redtier.compiler.requests.FailoverRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -53,7 +53,7 @@ final class Accidents {
             case 12 -> world.changeSpec(3 + random.nextInt(3), random.nextInt(3));
             case 13 -> {
                 world.note("the user requests a switchover of shop-" + pod.ordinal);
-                world.reconcile(false, Optional.of(new FailoverRequest("shop-" + pod.ordinal)));
+                world.reconcile(false, Optional.of(new FailoverRequest("shop-" + pod.ordinal, 0)));
             }
             case 14 -> heal();
             case 15 -> {
@@ -82,7 +82,7 @@ final class Accidents {
             world.write();
         }
         if (random.nextBoolean()) {
-            world.reconcile(false, Optional.of(new FailoverRequest("shop-" + primary.ordinal)));
+            world.reconcile(false, Optional.of(new FailoverRequest("shop-" + primary.ordinal, 0)));
             world.write();
         }
         restart(primary);

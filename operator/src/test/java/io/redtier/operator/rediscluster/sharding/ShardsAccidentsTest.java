@@ -2,11 +2,11 @@ package io.redtier.operator.rediscluster.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
-import io.redtier.operator.rediscluster.plan.FailoverRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,7 @@ class ShardsAccidentsTest {
         recover(world);
         if (!simultaneously) {
             for (ModelServer primary : isFirst.get(false)) {
-                world.reconcile(false, Optional.of(new FailoverRequest("shop-" + primary.ordinal)));
+                world.reconcile(false, Optional.of(new FailoverRequest("shop-" + primary.ordinal, 0)));
                 world.passTime();
             }
             world.fault("the other pods restart", () -> isFirst.get(false).forEach(accidents::replace));

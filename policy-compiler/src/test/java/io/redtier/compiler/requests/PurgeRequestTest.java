@@ -1,4 +1,4 @@
-package io.redtier.compiler.rules;
+package io.redtier.compiler.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,20 +7,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EmptyRequestTest {
+class PurgeRequestTest {
 
     private static final Set<String> CACHES = Set.of("products", "prices");
 
     @Test
     void aTimeIsForAllAndANameForOne() {
-        assertThat(new EmptyRequest("1791024000").of(CACHES)).contains(CACHES);
-        assertThat(new EmptyRequest("2026-03-01T12:00:00+01:00").of(CACHES)).contains(CACHES);
-        assertThat(new EmptyRequest("prices/1791024000").of(CACHES)).contains(Set.of("prices"));
+        assertThat(new PurgeRequest("1791024000").of(CACHES)).contains(CACHES);
+        assertThat(new PurgeRequest("2026-03-01T12:00:00+01:00").of(CACHES)).contains(CACHES);
+        assertThat(new PurgeRequest("prices/1791024000").of(CACHES)).contains(Set.of("prices"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pricse/1791024000", "prices", "prices/", "/1791024000", "true", "all", " 1"})
     void whatIsMisspeltEmptiesNothing(String value) {
-        assertThat(new EmptyRequest(value).of(CACHES)).isEmpty();
+        assertThat(new PurgeRequest(value).of(CACHES)).isEmpty();
     }
 }

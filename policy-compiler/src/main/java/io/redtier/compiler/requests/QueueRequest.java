@@ -1,8 +1,8 @@
-package io.redtier.operator.policy.model;
+package io.redtier.compiler.requests;
 
-import io.redtier.compiler.rules.Policy;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * @param name     the action, the time and the queue, which identify the request without revealing a job's ID
  * @param argument the job's ID, the number of dead letters to skip, or empty
  */
-public record QueueRequest(String name, Action action, Instant time, String queue, String argument) {
-    public static final String ANNOTATION = Policy.Options.QUEUE_ANNOTATION;
+public record QueueRequest(String name, Action action, Instant time, String queue, String argument) implements Request {
+    public static final String ANNOTATION = "redtier.io/queue";
 
     private static final Pattern FORM = Pattern.compile(
             "(([a-z-]{1,20})/([0-9]{1,10}(?:\\.[0-9]{1,9})?)/([a-z0-9-]{1,63}))(?:/(.*))?", Pattern.DOTALL);
@@ -36,6 +36,11 @@ public record QueueRequest(String name, Action action, Instant time, String queu
             this.argument = argument;
         }
 
+        /** Returns the action as the annotation spells it. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
         public boolean retries() {
             return this == RETRY || this == RETRY_ALL;
         }
@@ -43,6 +48,18 @@ public record QueueRequest(String name, Action action, Instant time, String queu
         public boolean isForAll() {
             return this == RETRY_ALL || this == DISCARD_ALL;
         }
+    }
+
+    /** Returns a new request. */
+    public static QueueRequest of(Action action, Instant time, String queue, String argument) {
+        String seconds = BigDecimal.valueOf(time.toEpochMilli(), 3).toPlainString();
+        String name = String.join("/", action.text(), seconds, queue);
+        return new QueueRequest(name, action, time.truncatedTo(ChronoUnit.MILLIS), queue, argument);
+    }
+
+    @Override
+    public String format() {
+        return name + "/" + argument;
     }
 
     /** Returns the request in an annotation's value, or empty if the value is malformed. */
@@ -55,8 +72,7 @@ public record QueueRequest(String name, Action action, Instant time, String queu
         Instant time = Instant.ofEpochMilli(
                 new BigDecimal(parts.group(3)).movePointRight(3).longValue());
         return Arrays.stream(Action.values())
-                .filter(action ->
-                        action.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(parts.group(2)))
+                .filter(action -> action.text().equals(parts.group(2)))
                 .filter(action -> argument.matches(action.argument))
                 .findFirst()
                 .map(action -> new QueueRequest(parts.group(1), action, time, parts.group(4), argument));

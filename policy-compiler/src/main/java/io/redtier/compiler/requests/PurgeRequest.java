@@ -1,5 +1,7 @@
-package io.redtier.compiler.rules;
+package io.redtier.compiler.requests;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,19 +15,39 @@ import java.util.regex.Pattern;
  *
  * @param value of the annotation; empty if there is none
  */
-public record EmptyRequest(String value) {
+public record PurgeRequest(String value) implements Request {
 
     /** The annotation. */
     public static final String ANNOTATION = "redtier.io/empty";
 
     /** None. */
-    public static final EmptyRequest NONE = new EmptyRequest("");
+    public static final PurgeRequest NONE = new PurgeRequest("");
 
     /** A time in any common form, so that a misspelt name never empties everything. */
     private static final Pattern TIME = Pattern.compile("[0-9][0-9TZ:.+-]{0,39}");
 
     /** A cache's name contains no colon, so operator versions before 0.3.0 reject such a request. */
     private static final String TAG = "tag:";
+
+    /** Returns a request to purge all caches. */
+    public static PurgeRequest ofAll(Instant time) {
+        return new PurgeRequest(time.truncatedTo(ChronoUnit.MILLIS).toString());
+    }
+
+    /** Returns a request to purge one cache. */
+    public static PurgeRequest ofCache(String cache, Instant time) {
+        return new PurgeRequest(cache + "/" + ofAll(time).value);
+    }
+
+    /** Returns a request to purge the values with any of these tags. */
+    public static PurgeRequest ofTags(List<String> tags, Instant time) {
+        return new PurgeRequest(TAG + String.join(",", tags) + "/" + ofAll(time).value);
+    }
+
+    @Override
+    public String format() {
+        return value;
+    }
 
     /** {@return the tags that it is about, valid or not; none if it is about whole caches} */
     public List<String> tags() {
