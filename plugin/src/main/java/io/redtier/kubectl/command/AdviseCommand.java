@@ -11,6 +11,7 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.runtime.document.Durations;
 import io.redtier.runtime.thread.Sleep;
@@ -31,7 +32,6 @@ import picocli.CommandLine.Parameters;
         description = "Records a sample of a policy's traffic, and predicts what other TTLs or rates would do. Applies"
                 + " nothing. Run it again without --for to resume, or to show the last report.")
 final class AdviseCommand extends ClusterCommand {
-    private static final String ANNOTATION = RecordRequest.ANNOTATION;
     private static final Duration DEFAULT_DURATION = Duration.ofMinutes(10);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
@@ -63,14 +63,12 @@ final class AdviseCommand extends ClusterCommand {
         }
 
         String request() {
-            return object.at("/metadata/annotations").path(ANNOTATION).asText();
+            return RequestSlot.RECORD.value(object);
         }
 
         /** Returns the operator's answer to the current request. */
         Optional<RecordingStatus> answer() {
-            return Optional.ofNullable(
-                            StatusReader.read(object, PolicyStatus.class).getRecording())
-                    .filter(status -> request().equals(status.getRequest()));
+            return answerTo(request(), object);
         }
     }
 
@@ -82,25 +80,26 @@ final class AdviseCommand extends ClusterCommand {
                     cancel ? "--cancel takes no --for; omit one of them" : "--for is too short; use 10s or more");
         }
         Found policy = find(kubectl);
+        RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.RECORD, policy.object());
         if (cancel) {
-            kubectl.run(List.of("annotate", policy.kind().resource(), policy.name(), ANNOTATION + "-"));
+            exchange.remove(policy.request());
             terminal.out().println(policy.request().isEmpty() ? "there is no recording" : "removed the recording");
             return ExitCode.OK;
         }
-        String request = resumable(policy) ? policy.request() : start(kubectl, terminal, policy);
-        if (!request.equals(policy.request())
+        RecordRequest request = resumable(policy) ? RecordRequest.parse(policy.request()).orElseThrow() : start(exchange, terminal, policy);
+        if (!request.isEquivalentTo(policy.request())
                 || policy.answer().map(RecordingStatus::getCompletionTime).isEmpty()) {
             RecordingLength.warnings(
                             policy.object().path("spec"),
-                            RecordRequest.parse(request).map(RecordRequest::duration).orElseThrow())
+                            request.duration())
                     .forEach(warning -> terminal.say("warning: " + warning));
         }
-        RecordingStatus status = await(kubectl, terminal, policy, request, any -> true);
+        RecordingStatus status = await(exchange, request, any -> true);
         if (status.getCompletionTime() == null) {
             terminal.say("recording until " + status.getEndTime()
                     + "; if you interrupt this command, run it again to resume");
-            follow(kubectl, terminal, policy, request, status);
-            status = await(kubectl, terminal, policy, request, answer -> answer.getCompletionTime() != null);
+            follow(exchange, terminal, request, status);
+            status = await(exchange, request, answer -> answer.getCompletionTime() != null);
         }
         if (status.getError() != null) {
             throw new PluginFailure(ExitCode.NOT_WELL, status.getError());
@@ -163,7 +162,7 @@ final class AdviseCommand extends ClusterCommand {
         return true;
     }
 
-    private String start(Kubectl kubectl, Terminal terminal, Found policy) {
+    private RecordRequest start(RequestExchange exchange, Terminal terminal, Found policy) {
         if (policy.kind() == Kind.CachePolicy
                 && policy.object().at("/spec/caches").isEmpty()) {
             throw new PluginFailure(
@@ -175,20 +174,17 @@ final class AdviseCommand extends ClusterCommand {
                 && !policy.object().at("/spec/mode").asText().equals("Shadow")) {
             terminal.say("note: rejected clients retry, which distorts a recording; consider spec.mode: Shadow");
         }
-        String request = RecordRequest.of(duration == null ? DEFAULT_DURATION : duration, Instant.now()).format();
-        kubectl.annotate(policy.kind(), policy.name(), ANNOTATION, request);
-        return request;
+        return exchange.submit(current -> RecordRequest.of(duration == null ? DEFAULT_DURATION : duration, Instant.now()));
     }
 
     /** Reports the progress until the recording ends, by the local clock. */
     private static void follow(
-            Kubectl kubectl, Terminal terminal, Found policy, String request, RecordingStatus status) {
+            RequestExchange exchange, Terminal terminal, RecordRequest request, RecordingStatus status) {
         Instant end = Instant.parse(status.getEndTime());
         long total = Duration.between(Instant.parse(status.getStartTime()), end).toMillis();
         long left = Duration.between(Instant.now(), end).toMillis();
         while (left > 0
-                && answer(kubectl, policy, request)
-                        .map(RecordingStatus::getCompletionTime)
+                && exchange.poll(request, current -> answerTo(request.format(), current).map(RecordingStatus::getCompletionTime))
                         .isEmpty()) {
             terminal.say(Math.max(0, 100 * (total - left) / total) + "% recorded, "
                     + Durations.format(Duration.ofSeconds((left + 999) / 1_000)) + " left");
@@ -200,22 +196,17 @@ final class AdviseCommand extends ClusterCommand {
         terminal.say("waiting for the report");
     }
 
-    private RecordingStatus await(
-            Kubectl kubectl, Terminal terminal, Found policy, String request, Predicate<RecordingStatus> done) {
-        return patience.await(
-                () -> answer(kubectl, policy, request).filter(done),
-                "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
-                        + " run the command again without --for",
-                () -> new OperatorCheck(kubectl, terminal).outdated());
+    private RecordingStatus await(RequestExchange exchange, RecordRequest request, Predicate<RecordingStatus> done) {
+        return exchange.await(
+                patience,
+                request,
+                current -> answerTo(request.format(), current).filter(done),
+                () -> "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
+                        + " run the command again without --for");
     }
 
-    private static Optional<RecordingStatus> answer(Kubectl kubectl, Found policy, String request) {
-        Found current = new Found(policy.kind(), kubectl.get(policy.kind(), policy.name()));
-        if (!current.request().equals(request)) {
-            throw new PluginFailure(
-                    ExitCode.FAILED,
-                    "the recording was cancelled, or another request replaced the annotation " + ANNOTATION);
-        }
-        return current.answer();
+    private static Optional<RecordingStatus> answerTo(String request, JsonNode policy) {
+        return Optional.ofNullable(StatusReader.read(policy, PolicyStatus.class).getRecording())
+                .filter(status -> request.equals(status.getRequest()));
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import io.redtier.compiler.requests.QueueRequest.Action;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
@@ -14,7 +15,8 @@ import picocli.CommandLine.Parameters;
 abstract class DeadLetterChangeCommand extends ClusterCommand {
     private static final int MAX_ID = 256;
 
-    private final String action;
+    private final Action action;
+    private final Action actionForAll;
     private final String done;
 
     @Mixin
@@ -32,22 +34,23 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
     @Mixin
     private Patience patience;
 
-    DeadLetterChangeCommand(String action, String done) {
+    DeadLetterChangeCommand(Action action, Action actionForAll, String done) {
         this.action = action;
+        this.actionForAll = actionForAll;
         this.done = done;
     }
 
     @Command(name = "retry", description = "Runs dead letters again, from their first attempt.")
     static final class Retry extends DeadLetterChangeCommand {
         Retry() {
-            super("retry", "retried");
+            super(Action.RETRY, Action.RETRY_ALL, "retried");
         }
     }
 
     @Command(name = "discard", description = "Deletes dead letters, with their payloads.")
     static final class Discard extends DeadLetterChangeCommand {
         Discard() {
-            super("discard", "discarded");
+            super(Action.DISCARD, Action.DISCARD_ALL, "discarded");
         }
     }
 
@@ -60,13 +63,13 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
         String namespace = Kubectl.namespace(target.get(kubectl));
         consent.require(
                 terminal,
-                "Do you want to " + action
+                "Do you want to " + action.text()
                         + (all
                                 ? " all dead letters"
                                 : " the dead letter" + (ids.size() == 1 ? " " : "s ") + String.join(", ", ids))
                         + " of the queue " + target.queue + "?");
         long count = all
-                ? target.ask(kubectl, terminal, patience, action + "-all", "").getProcessed()
+                ? target.ask(kubectl, terminal, patience, actionForAll, "").getProcessed()
                 : 0;
         List<String> unknown = new ArrayList<>();
         for (String id : ids.stream().distinct().toList()) {

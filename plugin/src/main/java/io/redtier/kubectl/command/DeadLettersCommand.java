@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
@@ -35,7 +36,7 @@ final class DeadLettersCommand extends ClusterCommand {
             throw new PluginFailure(ExitCode.USAGE, "--skip is " + skip + "; use 0 to " + MAX_SKIP);
         }
         List<DeadLetterStatus> letters = Objects.requireNonNullElse(
-                target.ask(kubectl, terminal, patience, "list", Integer.toString(skip))
+                target.ask(kubectl, terminal, patience, QueueRequest.Action.LIST, Integer.toString(skip))
                         .getDeadLetters(),
                 List.of());
         output.print(terminal, letters, () -> lines(letters));

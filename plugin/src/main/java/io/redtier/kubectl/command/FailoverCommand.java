@@ -1,10 +1,12 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.status.ClusterSummary.Node;
 import io.redtier.kubectl.status.ClusterSummary.Shard;
@@ -21,9 +23,6 @@ import picocli.CommandLine.Parameters;
         name = "failover",
         description = "Promotes a replica to primary (switchover). Writes pause briefly; no write is lost.")
 final class FailoverCommand extends ClusterCommand {
-
-    /** On a RedisCluster: the pod that is to hand over, and when that was asked for. */
-    static final String ANNOTATION = "redtier.io/failover";
 
     @Parameters(paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
@@ -62,16 +61,11 @@ final class FailoverCommand extends ClusterCommand {
                     "no replica is in sync with " + primary.pod() + ", so no replica can be promoted");
         }
         consent.require(terminal, "Promote a replica to replace the primary " + primary.pod() + "?");
-        kubectl.annotate(
-                Kind.RedisCluster,
-                name,
-                ANNOTATION,
-                primary.pod() + "/" + Instant.now().getEpochSecond());
-        String successor = patience.await(
-                () -> successor(kubectl, primary.pod()),
-                primary.pod() + " is still the primary; see what the operator is waiting for: kubectl redtier status "
-                        + name,
-                () -> new OperatorCheck(kubectl, terminal).outdated(found));
+        RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.FAILOVER, found);
+        String successor = exchange.ask(
+                current -> new FailoverRequest(primary.pod(), Instant.now().getEpochSecond()),
+                (request, current) -> successor(current, request.pod()),
+                () -> primary.pod() + " is still the primary; see what the operator is waiting for: kubectl redtier status " + name);
         terminal.out().println(successor + " is now the primary");
         return ExitCode.OK;
     }
@@ -94,8 +88,8 @@ final class FailoverCommand extends ClusterCommand {
     }
 
     /** The primary of the same shard, once it is another one. Shards are numbered by their slots, which stay. */
-    private Optional<String> successor(Kubectl kubectl, String former) {
-        return ClusterSummary.of(kubectl.get(Kind.RedisCluster, name)).shards().stream()
+    private Optional<String> successor(JsonNode cluster, String former) {
+        return ClusterSummary.of(cluster).shards().stream()
                 .filter(one -> Objects.equals(one.number(), shard))
                 .flatMap(one -> one.nodes().stream())
                 .filter(node -> isPrimary(node) && !node.pod().equals(former))

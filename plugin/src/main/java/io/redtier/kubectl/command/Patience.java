@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** Waits until the operator has done what it was asked for. */
 final class Patience {
 
-    private static final long POLL_MILLIS = 300;
+    static final long POLL_MILLIS = 300;
 
     @Option(
             names = "--timeout",
@@ -28,6 +28,10 @@ final class Patience {
         this.timeout = timeout;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     /**
      * Looks again and again.
      *
@@ -36,6 +40,11 @@ final class Patience {
      * @param outdated why no operator acts; asked for only after the timeout
      */
     <T> T await(Supplier<Optional<T>> result, String otherwise, Supplier<Optional<String>> outdated) {
+        return await(result, () -> otherwise, outdated);
+    }
+
+    /** Does the same with a message that depends on the last result. */
+    <T> T await(Supplier<Optional<T>> result, Supplier<String> otherwise, Supplier<Optional<String>> outdated) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<T> found = result.get();
@@ -45,10 +54,10 @@ final class Patience {
             if (System.nanoTime() - deadline > 0) {
                 throw new PluginFailure(
                         ExitCode.TIMED_OUT,
-                        outdated.get().map(why -> otherwise + "; " + why).orElse(otherwise));
+                        otherwise.get() + outdated.get().map(why -> "; " + why).orElse(""));
             }
             if (!Sleep.forMillis(POLL_MILLIS)) {
-                throw new PluginFailure(ExitCode.TIMED_OUT, otherwise);
+                throw new PluginFailure(ExitCode.TIMED_OUT, otherwise.get());
             }
         }
     }

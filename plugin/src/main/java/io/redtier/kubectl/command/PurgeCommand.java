@@ -2,6 +2,7 @@ package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
@@ -10,14 +11,15 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.kubectl.text.SafeText;
 import io.redtier.runtime.document.TagNames;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,9 +31,6 @@ import picocli.CommandLine.Parameters;
         description = "Purges one or all caches of a CachePolicy, or the values with a tag. After one second, no"
                 + " client receives a value that was cached before the purge.")
 final class PurgeCommand extends ClusterCommand {
-
-    /** On a CachePolicy: which caches are to be emptied, and when that was asked for. */
-    private static final String ANNOTATION = "redtier.io/empty";
 
     private static final int MAX_TAGS = 100;
 
@@ -70,18 +69,25 @@ final class PurgeCommand extends ClusterCommand {
                 tags != null ? checkedTags(policy) : cache == null ? "all caches of " + name : "the cache " + cache;
         consent.require(
                 terminal, "Purge " + what + "? " + (tags == null ? "All" : "These") + " values will be loaded again.");
-        String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
-        String scope = tags == null ? cache : "tag:" + String.join(",", tags);
-        String request = scope == null ? time : scope + "/" + time;
-        kubectl.annotate(Kind.CachePolicy, name, ANNOTATION, request);
-        // One that is there already may be about an earlier request.
-        boolean wasTroubled = trouble(policy).isPresent();
-        List<String> emptied = patience.await(
-                () -> emptied(kubectl, request, wasTroubled),
-                "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name,
-                () -> new OperatorCheck(kubectl, terminal).outdated());
+        // A condition that exists already is about an earlier request.
+        AtomicBoolean wasTroubled = new AtomicBoolean();
+        RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.PURGE, policy);
+        List<String> emptied = exchange.ask(
+                current -> {
+                    wasTroubled.set(trouble(current).isPresent());
+                    return request(Instant.now());
+                },
+                (request, current) -> emptied(current, request.format(), wasTroubled.get()),
+                () -> "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name);
         terminal.out().println("purged: " + (tags == null ? "" : tagList() + " in ") + String.join(", ", emptied));
         return ExitCode.OK;
+    }
+
+    private PurgeRequest request(Instant now) {
+        if (tags != null) {
+            return PurgeRequest.ofTags(tags, now);
+        }
+        return cache == null ? PurgeRequest.ofAll(now) : PurgeRequest.ofCache(cache, now);
     }
 
     /** Returns a description of the values to purge. */
@@ -96,11 +102,7 @@ final class PurgeCommand extends ClusterCommand {
         tags.stream().flatMap(tag -> TagNames.problem(tag).stream()).findFirst().ifPresent(problem -> {
             throw new PluginFailure(ExitCode.USAGE, "invalid --tag: " + problem);
         });
-        boolean enabled = false;
-        for (JsonNode spec : policy.at("/spec/caches")) {
-            enabled |= spec.has("tags") && spec.at("/tags/enabled").asBoolean(true);
-        }
-        if (!enabled) {
+        if (!RequestSlot.enablesTags(policy)) {
             throw new PluginFailure(
                     ExitCode.USAGE,
                     "no cache of CachePolicy " + name + " enables tags; omit --tag to purge whole caches");
@@ -112,8 +114,7 @@ final class PurgeCommand extends ClusterCommand {
         return (tags.size() == 1 ? "tag " : "tags ") + SafeText.of(String.join(", ", tags));
     }
 
-    private Optional<List<String>> emptied(Kubectl kubectl, String request, boolean wasTroubled) {
-        JsonNode policy = kubectl.get(Kind.CachePolicy, name);
+    private Optional<List<String>> emptied(JsonNode policy, String request, boolean wasTroubled) {
         Optional<List<String>> done = Optional.ofNullable(
                         StatusReader.read(policy, PolicyStatus.class).getEmptied())
                 .filter(emptied -> request.equals(emptied.getRequest()))

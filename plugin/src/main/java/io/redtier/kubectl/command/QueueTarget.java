@@ -1,6 +1,7 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.QueueRequestStatus;
 import io.redtier.crds.policy.QueueStatus;
@@ -9,8 +10,9 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
-import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Names one queue of a CachePolicy, and asks the operator to act on its dead letters. The user needs no access to Redis. */
 final class QueueTarget {
-    private static final String ANNOTATION = "redtier.io/queue";
 
     @Parameters(
             index = "0",
@@ -69,63 +70,24 @@ final class QueueTarget {
     }
 
     /** Makes a request, waits for its end, and removes it, which also removes the answer from the status. */
-    QueueRequestStatus ask(Kubectl kubectl, Terminal terminal, Patience patience, String action, String argument) {
-        JsonNode object = get(kubectl);
-        String cancel =
-                "kubectl annotate cachepolicy " + policy + " -n " + Kubectl.namespace(object) + " " + ANNOTATION + "-";
-        if (isChanging(object)) {
-            throw new PluginFailure(
-                    ExitCode.USAGE,
-                    "an earlier request to retry or discard dead letters has not finished; wait for it, or cancel it with: "
-                            + cancel);
-        }
-        String name =
-                action + "/" + BigDecimal.valueOf(System.currentTimeMillis(), 3).toPlainString() + "/" + queue;
-        String request = name + "/" + argument;
-        kubectl.annotate(Kind.CachePolicy, policy, ANNOTATION, request);
-        AtomicReference<String> error = new AtomicReference<>();
-        QueueRequestStatus answer = patience.await(
-                () -> {
-                    JsonNode now = kubectl.get(Kind.CachePolicy, policy);
-                    Optional<QueueRequestStatus> progress =
-                            answer(now).filter(status -> name.equals(status.getRequest()));
-                    error.set(progress.map(QueueRequestStatus::getError).orElse(null));
-                    Optional<QueueRequestStatus> end = progress.filter(status -> status.getCompletionTime() != null);
-                    if (end.isEmpty() && !request.equals(annotation(now))) {
-                        throw new PluginFailure(
-                                ExitCode.FAILED,
-                                "the annotation " + ANNOTATION + " was replaced or removed; run the command again");
-                    }
-                    return end;
+    QueueRequestStatus ask(Kubectl kubectl, Terminal terminal, Patience patience, QueueRequest.Action action, String argument) {
+        RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.QUEUE, get(kubectl));
+        // --all must not select jobs that die while the command waits for an earlier request.
+        Instant confirmed = Instant.now();
+        AtomicReference<String> error = new AtomicReference<>("");
+        QueueRequestStatus answer = exchange.ask(
+                object -> QueueRequest.of(action, action.isForAll() ? confirmed : Instant.now(), queue, argument),
+                (request, object) -> {
+                    Optional<QueueRequestStatus> progress = answer(object).filter(status -> request.name().equals(status.getRequest()));
+                    error.set(progress.map(QueueRequestStatus::getError).map(why -> "; " + why).orElse(""));
+                    return progress.filter(status -> status.getCompletionTime() != null);
                 },
-                "the request has not finished yet, and the operator continues it; to cancel it, run: " + cancel,
-                () -> Optional.ofNullable(error.get()).or(() -> new OperatorCheck(kubectl, terminal).outdated()));
-        remove(kubectl, request);
+                () -> "the request has not finished yet, and the operator continues it; to cancel it, run: "
+                        + exchange.cancelCommand() + error.get());
         if (answer.getError() != null) {
             throw new PluginFailure(ExitCode.NOT_WELL, answer.getError());
         }
         return answer;
-    }
-
-    /** Leaves a request alone that another user has made meanwhile. */
-    private void remove(Kubectl kubectl, String request) {
-        if (request.equals(annotation(kubectl.get(Kind.CachePolicy, policy)))) {
-            kubectl.run(List.of("annotate", Kind.CachePolicy.resource(), policy, ANNOTATION + "-"));
-        }
-    }
-
-    /** Another request would replace the annotation, and so stop the change halfway. */
-    private static boolean isChanging(JsonNode object) {
-        String request = annotation(object);
-        return (request.startsWith("retry") || request.startsWith("discard"))
-                && answer(object)
-                        .filter(status -> status.getCompletionTime() != null
-                                && (request + "/").startsWith(status.getRequest() + "/"))
-                        .isEmpty();
-    }
-
-    private static String annotation(JsonNode object) {
-        return object.at("/metadata/annotations").path(ANNOTATION).asText();
     }
 
     private static Optional<QueueRequestStatus> answer(JsonNode object) {

@@ -2,6 +2,7 @@ package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.SubjectUsageStatus;
 import io.redtier.kubectl.kube.ExitCode;
@@ -9,6 +10,7 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
+import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.kubectl.text.Table;
 import io.redtier.kubectl.text.Table.Cell;
@@ -26,8 +28,6 @@ import picocli.CommandLine.Parameters;
 /** Shows or resets the usage of one subject. The operator reads Redis, so the user needs no access to it. */
 @Command(name = "quota", description = "Shows or resets how much of a rate limit or quota one subject has used.")
 final class QuotaCommand extends ClusterCommand {
-
-    private static final String ANNOTATION = "redtier.io/quota";
 
     @Parameters(index = "0", paramLabel = "RATELIMITPOLICY", description = "Name of the RateLimitPolicy.")
     private String name;
@@ -91,7 +91,7 @@ final class QuotaCommand extends ClusterCommand {
             consent.require(terminal, "Reset the usage of " + subject + " in the limit " + limit + "?");
         }
         SubjectUsageStatus answer =
-                ask(kubectl, terminal, policy.at("/metadata/namespace").asText(), subject);
+                ask(new RequestExchange(kubectl, terminal, patience, RequestSlot.QUOTA, policy), subject);
         if (answer.getError() != null) {
             throw new PluginFailure(ExitCode.NOT_WELL, answer.getError());
         }
@@ -132,39 +132,19 @@ final class QuotaCommand extends ClusterCommand {
         return String.join("|", written);
     }
 
-    /** Removes the annotation afterwards, so that a restored policy does not repeat a reset. */
-    private SubjectUsageStatus ask(Kubectl kubectl, Terminal terminal, String namespace, String subject) {
-        String request = String.join(
-                "/",
-                reset ? "reset" : "show",
-                Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
-                limit,
-                plan == null ? "" : plan.replace("%", "%25").replace("/", "%2F"),
-                subject);
-        kubectl.annotate(Kind.RateLimitPolicy, name, ANNOTATION, request);
-        SubjectUsageStatus answer = patience.await(
-                () -> answer(kubectl.get(Kind.RateLimitPolicy, name), request),
-                reset
-                        ? "the operator has not answered yet, and will still reset the usage later; to cancel the reset, run: kubectl annotate ratelimitpolicy "
-                                + name + " -n " + namespace + " " + ANNOTATION + "-"
-                        : "the operator has not answered yet; see: kubectl redtier explain policy " + name,
-                () -> new OperatorCheck(kubectl, terminal).outdated());
-        kubectl.run(List.of("annotate", Kind.RateLimitPolicy.resource(), name, ANNOTATION + "-"));
-        return answer;
+    private SubjectUsageStatus ask(RequestExchange exchange, String subject) {
+        return exchange.ask(
+                policy -> new QuotaRequest(reset, Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), limit, plan, subject),
+                QuotaCommand::answer,
+                () -> reset
+                        ? "the operator has not answered yet, and will still reset the usage later; to cancel the reset, run: "
+                                + exchange.cancelCommand()
+                        : "the operator has not answered yet; see: kubectl redtier explain policy " + name);
     }
 
-    private static Optional<SubjectUsageStatus> answer(JsonNode policy, String request) {
-        Optional<SubjectUsageStatus> answer = Optional.ofNullable(
-                        StatusReader.read(policy, PolicyStatus.class).getSubjectUsage())
-                .filter(usage -> request.equals(usage.getRequest()));
-        if (answer.isEmpty()
-                && !request.equals(
-                        policy.at("/metadata/annotations").path(ANNOTATION).asText())) {
-            throw new PluginFailure(
-                    ExitCode.FAILED,
-                    "another request replaced the annotation " + ANNOTATION + "; run the command again");
-        }
-        return answer;
+    private static Optional<SubjectUsageStatus> answer(QuotaRequest request, JsonNode policy) {
+        return Optional.ofNullable(StatusReader.read(policy, PolicyStatus.class).getSubjectUsage())
+                .filter(usage -> request.format().equals(usage.getRequest()));
     }
 
     private static List<String> lines(Usage usage) {

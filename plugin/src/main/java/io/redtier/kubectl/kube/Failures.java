@@ -14,6 +14,9 @@ final class Failures {
     /** The beginning of the message for a request that RBAC denies. */
     static final String DENIED = "permission denied: ";
 
+    /** The beginning of the message for a write whose precondition has failed. */
+    static final String CONFLICT = "conflict: ";
+
     private static final int LONGEST = 1024;
 
     private static final Pattern FROM_SERVER = Pattern.compile("Error from server(?: \\((\\w+)\\))?: (.*)");
@@ -63,6 +66,7 @@ final class Failures {
             return switch (server.group(1) == null ? "" : server.group(1)) {
                 case "NotFound" -> new PluginFailure(ExitCode.NOT_FOUND, server.group(2));
                 case "Forbidden" -> new PluginFailure(ExitCode.FAILED, DENIED + server.group(2));
+                case "Conflict" -> new PluginFailure(ExitCode.FAILED, CONFLICT + server.group(2));
                 default -> new PluginFailure(ExitCode.FAILED, server.group(2));
             };
         }

@@ -3,6 +3,7 @@ package io.redtier.kubectl.kube;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -148,6 +149,28 @@ public final class Kubectl {
     /** Asks the operator for something by an annotation. */
     public void annotate(Kind kind, String name, String annotation, String value) {
         run(List.of("annotate", kind.resource(), name, "--overwrite", annotation + "=" + value));
+    }
+
+    /**
+     * Sets an annotation, and returns false instead if the object has changed since it was read.
+     *
+     * @param value null removes the annotation
+     */
+    public boolean annotateIfUnchanged(Kind kind, JsonNode object, String annotation, String value) {
+        ObjectNode patch = JSON.createObjectNode();
+        patch.putObject("metadata")
+                .put("resourceVersion", object.at("/metadata/resourceVersion").asText())
+                .putObject("annotations")
+                .put(annotation, value);
+        try {
+            run(List.of("patch", kind.resource(), name(object), "--type=merge", "--field-manager=kubectl-annotate", "--patch=" + patch));
+            return true;
+        } catch (PluginFailure e) {
+            if (e.getMessage().startsWith(Failures.CONFLICT)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** The namespace to look at. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Runs commands as a user does. */
@@ -50,6 +51,11 @@ final class Program {
             all.add("--request-timeout=2m");
         }
         return runAlone(all.toArray(new String[0]));
+    }
+
+    /** Runs a command in the background. */
+    CompletableFuture<Result> start(String... arguments) {
+        return CompletableFuture.supplyAsync(() -> run(arguments), task -> new Thread(task).start());
     }
 
     /** Without options of its own; it has to name a kubeconfig, or ask no server. */

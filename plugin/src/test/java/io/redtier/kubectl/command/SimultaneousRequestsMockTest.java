@@ -1,0 +1,100 @@
+package io.redtier.kubectl.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.kubectl.command.Program.Result;
+import io.redtier.kubectl.kube.ExitCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Several users share one annotation. The test plays the operator. */
+class SimultaneousRequestsMockTest extends CommandFixture {
+    private static final String POLICY = """
+            apiVersion: redtier.io/v1alpha1
+            kind: CachePolicy
+            metadata: {name: catalog, namespace: default}
+            spec:
+              clusterRef: {name: shop}
+              targetRefs: [{kind: Deployment, name: catalog}]
+              keyPrefix: "catalog:"
+              caches: {products: {ttl: 1h}, prices: {ttl: 1h}}
+            """;
+
+    @BeforeEach
+    void createPolicy() {
+        client().resource(read(POLICY, CachePolicy.class)).create();
+    }
+
+    @AfterEach
+    void deletePolicy() {
+        client().resource(read(POLICY, CachePolicy.class)).delete();
+    }
+
+    @Test
+    void twoSimultaneousPurgesBothHappen() {
+        CompletableFuture<Result> products = purge("products", "1m");
+        CompletableFuture<Result> prices = purge("prices", "1m");
+
+        String first = awaitRequestOtherThan("");
+        Awaitility.await().during(Duration.ofSeconds(1)).until(this::request, first::equals);
+        answer(first);
+        answer(awaitRequestOtherThan(first));
+
+        assertThat(products.join()).extracting(Result::exitCode, Result::out).containsExactly(0, "purged: products\n");
+        assertThat(prices.join()).extracting(Result::exitCode, Result::out).containsExactly(0, "purged: prices\n");
+        assertThat(request()).isEmpty();
+    }
+
+    @Test
+    void withoutALeaderOnePurgeStaysRequestedAndTheOtherFails() {
+        CompletableFuture<Result> started = purge("products", "1ms");
+        Result prices = purge("prices", "1ms").join();
+        Result products = started.join();
+
+        boolean pricesStay = request().startsWith("prices/");
+        assertThat((pricesStay ? prices : products).exitCode()).isEqualTo(ExitCode.TIMED_OUT);
+        Result rejected = pricesStay ? products : prices;
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(rejected.err()).contains("nothing was requested", request(), "catalog -n default redtier.io/empty-");
+    }
+
+    @Test
+    void aPurgeReportsThatItWasOverwritten() {
+        CompletableFuture<Result> purge = purge("products", "20s");
+        awaitRequestOtherThan("");
+
+        client().resource(read(POLICY, CachePolicy.class))
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"redtier.io/empty\": \"prices/1\"}}}");
+
+        assertThat(purge.join().exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(purge.join().err()).contains("was replaced or removed");
+        assertThat(request()).isEqualTo("prices/1");
+    }
+
+    private CompletableFuture<Result> purge(String cache, String timeout) {
+        return kubectl.start("purge", "catalog", cache, "--yes", "--timeout=" + timeout);
+    }
+
+    private String request() {
+        CachePolicy policy = client().resource(read(POLICY, CachePolicy.class)).get();
+        return policy.getMetadata().getAnnotations().getOrDefault("redtier.io/empty", "");
+    }
+
+    private String awaitRequestOtherThan(String earlier) {
+        return Awaitility.await().atMost(Duration.ofSeconds(40)).until(this::request, value -> !value.isEmpty() && !value.equals(earlier));
+    }
+
+    private static void answer(String request) {
+        String status = "status: {emptied: {request: '%s', time: '%s', caches: [%s]}}"
+                .formatted(request, Instant.now(), request.substring(0, request.indexOf('/')));
+        report(POLICY + status, CachePolicy.class);
+    }
+}
