@@ -36,25 +36,17 @@ final class CompletionCommand implements Callable<Integer> {
     /** A shell that hangs is worse than one without names. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    private static final Map<String, Kind> NAMED = Map.of(
-            "status",
-            Kind.RedisCluster,
-            "slowlog",
-            Kind.RedisCluster,
-            "failover",
-            Kind.RedisCluster,
-            "promote",
-            Kind.RedisCluster,
-            "restart",
-            Kind.RedisCluster,
-            "approve",
-            Kind.RedisCluster,
-            "purge",
-            Kind.CachePolicy,
-            "quota",
-            Kind.RateLimitPolicy,
-            "gateway",
-            Kind.RateLimitPolicy);
+    private static final Map<String, Kind> NAMED = Map.ofEntries(
+            Map.entry("status", Kind.RedisCluster),
+            Map.entry("slowlog", Kind.RedisCluster),
+            Map.entry("cli", Kind.RedisCluster),
+            Map.entry("failover", Kind.RedisCluster),
+            Map.entry("promote", Kind.RedisCluster),
+            Map.entry("restart", Kind.RedisCluster),
+            Map.entry("approve", Kind.RedisCluster),
+            Map.entry("purge", Kind.CachePolicy),
+            Map.entry("quota", Kind.RateLimitPolicy),
+            Map.entry("gateway", Kind.RateLimitPolicy));
 
     @Parameters(arity = "0..*")
     private List<String> words = new ArrayList<>();

@@ -24,6 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             TopCommand.class,
             AdviseCommand.class,
             SlowlogCommand.class,
+            CliCommand.class,
             FailoverCommand.class,
             PromoteCommand.class,
             RestartCommand.class,
@@ -46,7 +47,9 @@ public final class RedtierCommand {
 
     /** Runs one command; {@return its exit code, one of {@link ExitCode}} */
     public static int run(Terminal terminal, String... arguments) {
-        return commandLine(terminal).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        // picocli would replace a Redis argument such as @admin with the content of that file.
+        boolean isCli = arguments.length > 0 && arguments[0].equals(CliCommand.NAME);
+        return commandLine(terminal).setExpandAtFiles(!isCli).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
     static CommandLine commandLine(Terminal terminal) {

@@ -42,6 +42,11 @@ public record Terminal(PrintStream out, PrintStream err, BufferedReader in, bool
                 && !environment.getOrDefault("TERM", "").equals("dumb");
     }
 
+    /** Returns whether none of the three standard streams is redirected. */
+    boolean isOnAllStreams() {
+        return interactive && System.getProperty(TERMINALS, "").contains("1");
+    }
+
     void print(List<String> lines) {
         lines.forEach(out::println);
     }

@@ -35,7 +35,6 @@ public final class Kubectl {
         this.options = new ArrayList<>();
         option("--context", target.context());
         option("--kubeconfig", target.kubeconfig());
-        option("--request-timeout", target.timeout().toMillis() + "ms");
     }
 
     private void option(String name, Object value) {
@@ -183,6 +182,28 @@ public final class Kubectl {
 
     /** {@return what kubectl prints} */
     public String run(List<String> arguments) {
+        List<String> command = command(arguments);
+        command.add(1, "--request-timeout=" + target.timeout().toMillis() + "ms");
+        return start(new ProcessBuilder(command), this::output);
+    }
+
+    /**
+     * Runs kubectl on the standard streams of this process, without a time limit, and returns its exit code.
+     *
+     * @param withInput if false, kubectl gets an empty input that stays open until this process exits
+     */
+    public int attach(List<String> arguments, boolean withInput) {
+        ProcessBuilder builder = new ProcessBuilder(command(arguments)).inheritIO();
+        if (!withInput) {
+            builder.redirectInput(ProcessBuilder.Redirect.PIPE);
+        }
+        return start(builder, process -> {
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+            return process.waitFor();
+        });
+    }
+
+    private List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Optional.ofNullable(System.getenv("KUBECTL")).orElse("kubectl"));
         command.addAll(options);
@@ -190,8 +211,17 @@ public final class Kubectl {
             command.add("--namespace=" + target.namespace());
         }
         command.addAll(arguments);
+        return command;
+    }
+
+    /** Waits for the result of a process. */
+    private interface Completion<T> {
+        T of(Process process) throws IOException, InterruptedException;
+    }
+
+    private static <T> T start(ProcessBuilder builder, Completion<T> completion) {
         try {
-            return run(new ProcessBuilder(command).start());
+            return completion.of(builder.start());
         } catch (IOException e) {
             throw new PluginFailure(ExitCode.FAILED, "cannot start kubectl: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -200,7 +230,7 @@ public final class Kubectl {
         }
     }
 
-    private String run(Process process) throws IOException, InterruptedException {
+    private String output(Process process) throws IOException, InterruptedException {
         try {
             process.getOutputStream().close();
             CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));

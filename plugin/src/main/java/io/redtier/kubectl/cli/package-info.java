@@ -1,0 +1,2 @@
+/** Runs the server's own client in a pod of a RedisCluster. */
+package io.redtier.kubectl.cli;
