@@ -65,7 +65,6 @@ class AlarmsIT {
             // Counters that Prometheus has never seen lower do not grow for it.
             cluster.awaitFigure("redis_up{namespace=\"busy\"} == 1");
             cluster.redis("busy", "BGSAVE");
-            // The runbooks' function ends a command after 2 s, so one call does little work on a busy machine.
             await("slow scripts raise their alerts")
                     .atMost(MonitoredCluster.PATIENCE)
                     .untilAsserted(() -> {

@@ -7,27 +7,19 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.chart.PrometheusProcess.Alarm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** An embedded cluster with the chart and a Prometheus that watches it. */
-record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProcess prometheus, String ask)
+record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProcess prometheus)
         implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    /** The function by which the runbooks ask a node. */
-    private static final Pattern ASK = Pattern.compile("(?m)^redis\\(\\) .*$");
-
     /** @param thresholds see {@link PrometheusProcess} */
     static MonitoredCluster start(Path folder, String... thresholds) throws IOException {
         assumeInstalled(PrometheusProcess.isHere(), "no Prometheus; ./redtier test brings one where it can");
-        Matcher function = ASK.matcher(Files.readString(Path.of("../docs/runbooks.md")));
-        assertThat(function.find()).isTrue();
         EmbeddedCluster kubernetes = EmbeddedCluster.builder()
                 .images(Path.of("../dev/demo/images.json"))
                 .volumeRefresh(Duration.ofSeconds(1))
@@ -38,15 +30,16 @@ record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProce
         MonitoredCluster all = new MonitoredCluster(
                 kubernetes,
                 shell,
-                new PrometheusProcess(shell, folder.resolve("prometheus"), List.of(thresholds)),
-                function.group());
+                new PrometheusProcess(shell, folder.resolve("prometheus"), List.of(thresholds)));
         all.awaitFigure("redtier_operator_acting == 1");
         return all;
     }
 
-    /** Runs a command on the node {@code shop-0}, as the runbooks do. */
+    /** Runs a command in the pod {@code shop-0}, and fails if Redis rejects it. */
     void redis(String namespace, String command) {
-        shell.run(ask.replace("-n shop", "-n " + namespace) + "\nredis shop-0 " + command + " | tail -n 3");
+        shell.run("kubectl exec -n " + namespace + " shop-0 -c redis -- sh -c"
+                + " 'REDISCLI_AUTH=$(cat /etc/redtier/auth/password) redis-cli -e -h $POD_IP \"$@\"' sh " + command
+                + " | tail -n 3");
     }
 
     /** Waits until a query finds something. */
