@@ -198,6 +198,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         status.setShards(order.sources().size());
         status.setDestination(order.destination());
         status.setPath(order.path());
+        SourceSpecRecord.write(client, backup, cluster);
         try {
             client.resource(new JobBuilder(BackupJob.desired(
                                     backup,

@@ -71,6 +71,9 @@ class BackupIT {
                     .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
                     .containsExactly(BackupPhase.Succeeded, 1L);
         }
+        RedisBackup backup = kubernetes.client().resources(RedisBackup.class).inNamespace(namespace).withName("one").get();
+        assertThat(backup.getMetadata().getAnnotations().get("redtier.io/source-spec"))
+                .contains("\"mode\":\"Standalone\"", "\"maxMemory\":\"64Mi\"");
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, namespace, spec + "restoreFrom: {backup: one}\n")) {
             shop.awaitHealthy();
@@ -124,6 +127,9 @@ class BackupIT {
                 "Blocked",
                 "there is no Secret missing");
 
+        RedisBackup backup = kubernetes.client().resources(RedisBackup.class).inNamespace(namespace).withName("one").get();
+        assertThat(backup.getMetadata().getAnnotations().get("redtier.io/source-spec"))
+                .contains("\"mode\":\"Standalone\"", "\"maxMemory\":\"64Mi\"");
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, namespace, spec + "restoreFrom: {backup: one}\n")) {
             shop.awaitHealthy();
