@@ -4,6 +4,7 @@ import io.redtier.kubectl.kube.Kubectl;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** What all commands that ask an API server share. */
@@ -17,6 +18,10 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        // The parent of "backup -n shop list" would take the namespace, and the subcommand would use another one.
+        if (!spec.parent().commandLine().getParseResult().matchedArgs().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "put names and options after '" + spec.name() + "'");
+        }
         return run(new Kubectl(target.target(allNamespaces())), RedtierCommand.terminal(spec));
     }
 

@@ -40,6 +40,7 @@ final class CompletionCommand implements Callable<Integer> {
             Map.entry("status", Kind.RedisCluster),
             Map.entry("slowlog", Kind.RedisCluster),
             Map.entry("cli", Kind.RedisCluster),
+            Map.entry("backup", Kind.RedisCluster),
             Map.entry("failover", Kind.RedisCluster),
             Map.entry("promote", Kind.RedisCluster),
             Map.entry("restart", Kind.RedisCluster),

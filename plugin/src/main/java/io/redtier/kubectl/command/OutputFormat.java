@@ -51,6 +51,11 @@ final class OutputFormat {
                 .toList());
     }
 
+    /** Prints a Kubernetes object, as YAML by default. */
+    void printManifest(Terminal terminal, Object manifest) {
+        terminal.out().println(text(manifest).stripTrailing());
+    }
+
     private String text(Object result) {
         try {
             return mapper().writeValueAsString(result);

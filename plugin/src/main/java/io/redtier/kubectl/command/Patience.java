@@ -22,10 +22,17 @@ final class Patience {
                     + " cancel the request. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    private long pollMillis = POLL_MILLIS;
+
     Patience() {}
 
     Patience(Duration timeout) {
+        this(timeout, POLL_MILLIS);
+    }
+
+    Patience(Duration timeout, long pollMillis) {
         this.timeout = timeout;
+        this.pollMillis = pollMillis;
     }
 
     Duration timeout() {
@@ -56,7 +63,7 @@ final class Patience {
                         ExitCode.TIMED_OUT,
                         otherwise.get() + outdated.get().map(why -> "; " + why).orElse(""));
             }
-            if (!Sleep.forMillis(POLL_MILLIS)) {
+            if (!Sleep.forMillis(pollMillis)) {
                 throw new PluginFailure(ExitCode.TIMED_OUT, otherwise.get());
             }
         }

@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             AdviseCommand.class,
             SlowlogCommand.class,
             CliCommand.class,
+            BackupCommand.class,
             FailoverCommand.class,
             PromoteCommand.class,
             RestartCommand.class,

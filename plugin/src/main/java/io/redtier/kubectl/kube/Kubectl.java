@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -145,6 +146,11 @@ public final class Kubectl {
         return object.at("/metadata/namespace").asText();
     }
 
+    /** Creates an object, which only the API server validates. */
+    public void create(JsonNode object) {
+        run(List.of("create", "--validate=false", "--filename=-"), object.toString());
+    }
+
     /** Asks the operator for something by an annotation. */
     public void annotate(Kind kind, String name, String annotation, String value) {
         run(List.of("annotate", kind.resource(), name, "--overwrite", annotation + "=" + value));
@@ -182,9 +188,13 @@ public final class Kubectl {
 
     /** {@return what kubectl prints} */
     public String run(List<String> arguments) {
+        return run(arguments, "");
+    }
+
+    private String run(List<String> arguments, String input) {
         List<String> command = command(arguments);
         command.add(1, "--request-timeout=" + target.timeout().toMillis() + "ms");
-        return start(new ProcessBuilder(command), this::output);
+        return start(new ProcessBuilder(command), process -> output(process, input));
     }
 
     /**
@@ -230,9 +240,11 @@ public final class Kubectl {
         }
     }
 
-    private String output(Process process) throws IOException, InterruptedException {
+    private String output(Process process, String input) throws IOException, InterruptedException {
         try {
-            process.getOutputStream().close();
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.UTF_8));
+            }
             CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
             CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
             long patience = target.timeout().plus(MARGIN).toMillis();
