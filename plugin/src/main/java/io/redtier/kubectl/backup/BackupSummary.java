@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param time when the backup started, or else when it was requested
  * @param reason of the condition Verified; null until the operator has seen the backup
- * @param message the progress, or else the message of that condition
+ * @param message the message of that condition, and the progress
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BackupSummary(String namespace, String name, String cluster, String phase, String time, String size, Long keys, String location, String reason, String message) {
@@ -43,7 +43,7 @@ public record BackupSummary(String namespace, String name, String cluster, Strin
                 status.getKeys(),
                 status.getPath() == null ? null : root(backup.at("/status/destination")) + "/" + status.getPath(),
                 verified.map(Condition::getReason).orElse(null),
-                Optional.ofNullable(status.getProgress()).or(() -> verified.map(Condition::getMessage)).orElse("waiting for the operator"));
+                verified.map(Condition::getMessage).orElse("waiting for the operator") + (status.getProgress() == null ? "" : " (" + status.getProgress() + ")"));
     }
 
     public boolean succeeded() {
