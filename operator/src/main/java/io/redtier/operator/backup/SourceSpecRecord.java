@@ -24,21 +24,25 @@ final class SourceSpecRecord {
 
     /** Records the settings of {@code cluster}. A failure does not stop the backup. */
     static void write(KubernetesClient client, RedisBackup backup, RedisCluster cluster) {
-        String spec = SourceSpec.of(client.getKubernetesSerialization().convertValue(cluster, JsonNode.class)).toString();
+        String spec = SourceSpec.of(client.getKubernetesSerialization().convertValue(cluster, JsonNode.class))
+                .toString();
         if (spec.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             warn(backup, "the spec is larger than " + MAX_BYTES + " bytes");
             return;
         }
-        Map<String, Object> metadata = Map.of("uid", backup.getMetadata().getUid(), "annotations", Map.of(SourceSpec.ANNOTATION, spec));
+        Map<String, Object> metadata =
+                Map.of("uid", backup.getMetadata().getUid(), "annotations", Map.of(SourceSpec.ANNOTATION, spec));
         try {
-            client.resource(backup).patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(Map.of("metadata", metadata)));
+            client.resource(backup)
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(Map.of("metadata", metadata)));
         } catch (KubernetesClientException e) {
             warn(backup, e.getMessage());
         }
     }
 
     private static void warn(RedisBackup backup, String cause) {
-        LOG.warnf("RedisBackup %s/%s does not record the settings of its RedisCluster: %s",
+        LOG.warnf(
+                "RedisBackup %s/%s does not record the settings of its RedisCluster: %s",
                 backup.getMetadata().getNamespace(), backup.getMetadata().getName(), cause);
     }
 }

@@ -71,7 +71,12 @@ class BackupIT {
                     .extracting(RedisBackupStatus::getPhase, RedisBackupStatus::getKeys)
                     .containsExactly(BackupPhase.Succeeded, 1L);
         }
-        RedisBackup backup = kubernetes.client().resources(RedisBackup.class).inNamespace(namespace).withName("one").get();
+        RedisBackup backup = kubernetes
+                .client()
+                .resources(RedisBackup.class)
+                .inNamespace(namespace)
+                .withName("one")
+                .get();
         assertThat(backup.getMetadata().getAnnotations().get("redtier.io/source-spec"))
                 .contains("\"mode\":\"Standalone\"", "\"maxMemory\":\"64Mi\"");
         try (ClusterUnderTest shop =
@@ -127,7 +132,12 @@ class BackupIT {
                 "Blocked",
                 "there is no Secret missing");
 
-        RedisBackup backup = kubernetes.client().resources(RedisBackup.class).inNamespace(namespace).withName("one").get();
+        RedisBackup backup = kubernetes
+                .client()
+                .resources(RedisBackup.class)
+                .inNamespace(namespace)
+                .withName("one")
+                .get();
         assertThat(backup.getMetadata().getAnnotations().get("redtier.io/source-spec"))
                 .contains("\"mode\":\"Standalone\"", "\"maxMemory\":\"64Mi\"");
         try (ClusterUnderTest shop =

@@ -28,9 +28,7 @@ record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProce
         shell.run("helm install redtier ../helm/redtier --namespace redtier-system --create-namespace --set replicas=1"
                 + " --wait --timeout 8m");
         MonitoredCluster all = new MonitoredCluster(
-                kubernetes,
-                shell,
-                new PrometheusProcess(shell, folder.resolve("prometheus"), List.of(thresholds)));
+                kubernetes, shell, new PrometheusProcess(shell, folder.resolve("prometheus"), List.of(thresholds)));
         all.awaitFigure("redtier_operator_acting == 1");
         return all;
     }

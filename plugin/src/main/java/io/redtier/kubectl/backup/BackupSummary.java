@@ -22,12 +22,27 @@ import java.util.Optional;
  * @param message the message of that condition, and the progress
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record BackupSummary(String namespace, String name, String cluster, String phase, String time, String size, Long keys, String location, String reason, String message) {
+public record BackupSummary(
+        String namespace,
+        String name,
+        String cluster,
+        String phase,
+        String time,
+        String size,
+        Long keys,
+        String location,
+        String reason,
+        String message) {
 
     private static final List<Reason> NEED_ACTION = List.of(
-            Verified.CLUSTER_NOT_FOUND, Verified.DESTINATION_MISSING, Verified.PERSISTENT_VOLUME_CLAIM_MISSING,
-            Verified.PERSISTENT_VOLUME_CLAIM_NOT_ALLOWED, Verified.SECRET_MISSING, Verified.SECRET_NOT_ALLOWED,
-            Verified.SERVICE_ACCOUNT_MISSING, Verified.SERVICE_ACCOUNT_NOT_ALLOWED);
+            Verified.CLUSTER_NOT_FOUND,
+            Verified.DESTINATION_MISSING,
+            Verified.PERSISTENT_VOLUME_CLAIM_MISSING,
+            Verified.PERSISTENT_VOLUME_CLAIM_NOT_ALLOWED,
+            Verified.SECRET_MISSING,
+            Verified.SECRET_NOT_ALLOWED,
+            Verified.SERVICE_ACCOUNT_MISSING,
+            Verified.SERVICE_ACCOUNT_NOT_ALLOWED);
 
     /** Returns the summary of a RedisBackup. */
     public static BackupSummary of(JsonNode backup) {
@@ -38,12 +53,15 @@ public record BackupSummary(String namespace, String name, String cluster, Strin
                 Kubectl.name(backup),
                 backup.at("/spec/clusterRef/name").asText(),
                 backup.at("/status/phase").asText("Pending"),
-                Objects.requireNonNullElse(status.getStartedAt(), backup.at("/metadata/creationTimestamp").asText()),
+                Objects.requireNonNullElse(
+                        status.getStartedAt(),
+                        backup.at("/metadata/creationTimestamp").asText()),
                 status.getSize(),
                 status.getKeys(),
                 status.getPath() == null ? null : root(backup.at("/status/destination")) + "/" + status.getPath(),
                 verified.map(Condition::getReason).orElse(null),
-                verified.map(Condition::getMessage).orElse("waiting for the operator") + (status.getProgress() == null ? "" : " (" + status.getProgress() + ")"));
+                verified.map(Condition::getMessage).orElse("waiting for the operator")
+                        + (status.getProgress() == null ? "" : " (" + status.getProgress() + ")"));
     }
 
     public boolean succeeded() {

@@ -29,7 +29,8 @@ public record RestoreManifest(ObjectNode object, List<String> notes) {
         List<String> notes = new ArrayList<>();
         if (!name.equals(backup.cluster())) {
             if (spec.remove("externalAccess") != null) {
-                notes.add("spec.externalAccess is omitted, because its addresses and ports belong to " + backup.cluster());
+                notes.add("spec.externalAccess is omitted, because its addresses and ports belong to "
+                        + backup.cluster());
             }
             if (spec.path("tls").has("secretRef")) {
                 notes.add("the certificate of spec.tls.secretRef must be valid for the Services of " + name);

@@ -38,7 +38,8 @@ public record CliTarget(String pod, Role role) {
         }
         // The primary of a copy replicates from its source.
         Role role = cluster.path("spec").has("source") ? Role.ANY : Role.PRIMARY;
-        Optional<String> current = Optional.ofNullable(cluster.at("/status/currentPrimary").textValue());
+        Optional<String> current =
+                Optional.ofNullable(cluster.at("/status/currentPrimary").textValue());
         return (isSharded(cluster) ? Optional.<String>empty() : current)
                 .or(() -> firstPrimary(cluster, shard))
                 .map(pod -> new CliTarget(pod, role))
@@ -64,10 +65,12 @@ public record CliTarget(String pod, Role role) {
     public static CliTarget sentinel(JsonNode cluster, List<JsonNode> pods) {
         requireMode(cluster, "Sentinel", "--sentinel");
         return pods.stream()
-                .filter(pod -> isSentinel(pod) && pod.at("/status/phase").asText().equals("Running"))
+                .filter(pod ->
+                        isSentinel(pod) && pod.at("/status/phase").asText().equals("Running"))
                 .min(Comparator.comparing(pod -> !isReady(pod)))
                 .map(pod -> new CliTarget(Kubectl.name(pod), Role.SENTINEL))
-                .orElseThrow(() -> new PluginFailure(ExitCode.NOT_WELL, "no sentinel is running; see: " + statusCommand(cluster)));
+                .orElseThrow(() ->
+                        new PluginFailure(ExitCode.NOT_WELL, "no sentinel is running; see: " + statusCommand(cluster)));
     }
 
     /** Returns whether a RedisCluster is in Cluster mode. */
@@ -76,7 +79,8 @@ public record CliTarget(String pod, Role role) {
     }
 
     private static Optional<String> firstPrimary(JsonNode cluster, Integer shard) {
-        return cluster.at("/status/nodes").valueStream()
+        return cluster.at("/status/nodes")
+                .valueStream()
                 .filter(node -> node.path("role").asText().equals("Primary"))
                 .filter(node -> shard == null || node.path("shard").asInt(-1) == shard)
                 .min(Comparator.comparing((JsonNode node) -> !node.path("ready").asBoolean())
@@ -98,7 +102,8 @@ public record CliTarget(String pod, Role role) {
     private static void requireMode(JsonNode cluster, String mode, String option) {
         if (!mode(cluster).equals(mode)) {
             throw new PluginFailure(
-                    ExitCode.USAGE, "RedisCluster " + Kubectl.name(cluster) + " is not in " + mode + " mode; omit " + option);
+                    ExitCode.USAGE,
+                    "RedisCluster " + Kubectl.name(cluster) + " is not in " + mode + " mode; omit " + option);
         }
     }
 
@@ -111,7 +116,8 @@ public record CliTarget(String pod, Role role) {
     }
 
     private static boolean isReady(JsonNode pod) {
-        return pod.at("/status/conditions").valueStream()
+        return pod.at("/status/conditions")
+                .valueStream()
                 .filter(condition -> condition.path("type").asText().equals("Ready"))
                 .anyMatch(condition -> condition.path("status").asText().equals("True"));
     }

@@ -80,18 +80,19 @@ final class AdviseCommand extends ClusterCommand {
                     cancel ? "--cancel takes no --for; omit one of them" : "--for is too short; use 10s or more");
         }
         Found policy = find(kubectl);
-        RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.RECORD, policy.object());
+        RequestExchange exchange =
+                new RequestExchange(kubectl, terminal, patience, RequestSlot.RECORD, policy.object());
         if (cancel) {
             exchange.remove(policy.request());
             terminal.out().println(policy.request().isEmpty() ? "there is no recording" : "removed the recording");
             return ExitCode.OK;
         }
-        RecordRequest request = resumable(policy) ? RecordRequest.parse(policy.request()).orElseThrow() : start(exchange, terminal, policy);
+        RecordRequest request = resumable(policy)
+                ? RecordRequest.parse(policy.request()).orElseThrow()
+                : start(exchange, terminal, policy);
         if (!request.isEquivalentTo(policy.request())
                 || policy.answer().map(RecordingStatus::getCompletionTime).isEmpty()) {
-            RecordingLength.warnings(
-                            policy.object().path("spec"),
-                            request.duration())
+            RecordingLength.warnings(policy.object().path("spec"), request.duration())
                     .forEach(warning -> terminal.say("warning: " + warning));
         }
         RecordingStatus status = await(exchange, request, any -> true);
@@ -174,7 +175,8 @@ final class AdviseCommand extends ClusterCommand {
                 && !policy.object().at("/spec/mode").asText().equals("Shadow")) {
             terminal.say("note: rejected clients retry, which distorts a recording; consider spec.mode: Shadow");
         }
-        return exchange.submit(current -> RecordRequest.of(duration == null ? DEFAULT_DURATION : duration, Instant.now()));
+        return exchange.submit(
+                current -> RecordRequest.of(duration == null ? DEFAULT_DURATION : duration, Instant.now()));
     }
 
     /** Reports the progress until the recording ends, by the local clock. */
@@ -184,7 +186,8 @@ final class AdviseCommand extends ClusterCommand {
         long total = Duration.between(Instant.parse(status.getStartTime()), end).toMillis();
         long left = Duration.between(Instant.now(), end).toMillis();
         while (left > 0
-                && exchange.poll(request, current -> answerTo(request.format(), current).map(RecordingStatus::getCompletionTime))
+                && exchange.poll(request, current -> answerTo(request.format(), current)
+                                .map(RecordingStatus::getCompletionTime))
                         .isEmpty()) {
             terminal.say(Math.max(0, 100 * (total - left) / total) + "% recorded, "
                     + Durations.format(Duration.ofSeconds((left + 999) / 1_000)) + " left");
@@ -201,8 +204,9 @@ final class AdviseCommand extends ClusterCommand {
                 patience,
                 request,
                 current -> answerTo(request.format(), current).filter(done),
-                () -> "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
-                        + " run the command again without --for");
+                () ->
+                        "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
+                                + " run the command again without --for");
     }
 
     private static Optional<RecordingStatus> answerTo(String request, JsonNode policy) {

@@ -22,22 +22,38 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Takes a backup. */
-@Command(name = "backup", description = "Takes a backup of a RedisCluster, and waits until a test restore has verified it.",
+@Command(
+        name = "backup",
+        description = "Takes a backup of a RedisCluster, and waits until a test restore has verified it.",
         subcommands = {BackupListCommand.class, BackupManifestCommand.class})
 final class BackupCommand extends ClusterCommand {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    @Parameters(arity = "0..1", paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster. Put -- before the names list and manifest.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REDISCLUSTER",
+            description = "Name of the RedisCluster. Put -- before the names list and manifest.")
     private String clusterName;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the RedisBackup. Default: the name of the RedisCluster, and the time in UTC.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Name of the RedisBackup. Default: the name of the RedisCluster, and the time in UTC.")
     private String name;
 
-    @Option(names = "--pvc", paramLabel = "CLAIM", description = "Store the backup on this PersistentVolumeClaim. Default: spec.backup.destination.")
+    @Option(
+            names = "--pvc",
+            paramLabel = "CLAIM",
+            description = "Store the backup on this PersistentVolumeClaim. Default: spec.backup.destination.")
     private String claim;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = TargetOptions.Time.class,
-            description = "How long to wait. A timeout does not cancel the backup. Default: twice spec.backup.window, or 4h.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TargetOptions.Time.class,
+            description =
+                    "How long to wait. A timeout does not cancel the backup. Default: twice spec.backup.window, or 4h.")
     private Duration timeout;
 
     @Mixin
@@ -48,19 +64,29 @@ final class BackupCommand extends ClusterCommand {
         checkArguments();
         JsonNode cluster = kubectl.get(Kind.RedisCluster, clusterName);
         if (claim == null && !cluster.at("/spec/backup").has("destination")) {
-            throw new PluginFailure(ExitCode.USAGE,
-                    "RedisCluster " + clusterName + " has no destination for backups; set spec.backup.destination, or add --pvc CLAIM");
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "RedisCluster " + clusterName
+                            + " has no destination for backups; set spec.backup.destination, or add --pvc CLAIM");
         }
         String backupName = name == null ? clusterName + "-" + TIME.format(Instant.now()) : name;
         if (kubectl.find(Kind.RedisBackup.resource(), backupName).isPresent()) {
-            throw new PluginFailure(ExitCode.USAGE, "RedisBackup " + backupName + " already exists; choose another --name");
+            throw new PluginFailure(
+                    ExitCode.USAGE, "RedisBackup " + backupName + " already exists; choose another --name");
         }
         kubectl.create(manifest(cluster, backupName));
         terminal.say("created RedisBackup " + backupName + "; it continues if you interrupt this command");
         // The window limits both the delay of the start and the duration.
-        Duration limit = timeout != null ? timeout : Durations.parse(cluster.at("/spec/backup/window").asText("2h")).multipliedBy(2);
+        Duration limit = timeout != null
+                ? timeout
+                : Durations.parse(cluster.at("/spec/backup/window").asText("2h"))
+                        .multipliedBy(2);
         BackupSummary backup = new BackupWatch(kubectl, terminal, cluster, backupName).awaitSuccess(limit);
-        output.print(terminal, backup, () -> List.of(SafeText.of(backup.name() + " is verified: " + backup.keys() + " keys, " + backup.size() + ", in " + backup.location())));
+        output.print(
+                terminal,
+                backup,
+                () -> List.of(SafeText.of(backup.name() + " is verified: " + backup.keys() + " keys, " + backup.size()
+                        + ", in " + backup.location())));
         terminal.say("for a restore, see: kubectl redtier backup manifest " + backupName + " -n " + backup.namespace());
         return ExitCode.OK;
     }
@@ -70,10 +96,13 @@ final class BackupCommand extends ClusterCommand {
             throw new PluginFailure(ExitCode.USAGE, "name a RedisCluster, or use backup list or backup manifest");
         }
         if (name != null && !name.matches("[a-z0-9]([a-z0-9-]{0,56}[a-z0-9])?")) {
-            throw new PluginFailure(ExitCode.USAGE, "--name '" + name + "' is invalid; use at most 58 lower-case letters, digits and inner dashes");
+            throw new PluginFailure(
+                    ExitCode.USAGE,
+                    "--name '" + name + "' is invalid; use at most 58 lower-case letters, digits and inner dashes");
         }
         if (claim != null && !claim.matches("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?")) {
-            throw new PluginFailure(ExitCode.USAGE, "--pvc '" + claim + "' is invalid; use only the name, as kubectl get pvc shows it");
+            throw new PluginFailure(
+                    ExitCode.USAGE, "--pvc '" + claim + "' is invalid; use only the name, as kubectl get pvc shows it");
         }
     }
 

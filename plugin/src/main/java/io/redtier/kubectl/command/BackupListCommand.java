@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list", description = "Lists backups with their age, size and location, the newest first.")
 final class BackupListCommand extends NamespacesCommand {
 
-    @Parameters(arity = "0..1", paramLabel = "REDISCLUSTER", description = "Name of a RedisCluster, which may have been deleted. Default: all.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REDISCLUSTER",
+            description = "Name of a RedisCluster, which may have been deleted. Default: all.")
     private String cluster;
 
     @Mixin
@@ -43,10 +46,27 @@ final class BackupListCommand extends NamespacesCommand {
     private List<String> lines(List<BackupSummary> backups) {
         Instant now = Instant.now();
         Table table = new Table();
-        QueueStatusCommand.row(table, allNamespaces() ? "NAMESPACE" : "", "NAME", "REDISCLUSTER", "PHASE", "AGE", "SIZE", "KEYS", "LOCATION");
+        QueueStatusCommand.row(
+                table,
+                allNamespaces() ? "NAMESPACE" : "",
+                "NAME",
+                "REDISCLUSTER",
+                "PHASE",
+                "AGE",
+                "SIZE",
+                "KEYS",
+                "LOCATION");
         for (BackupSummary backup : backups) {
-            QueueStatusCommand.row(table, allNamespaces() ? backup.namespace() : "", backup.name(), backup.cluster(),
-                    backup.phase(), backup.age(now), backup.size(), backup.keys(), backup.location());
+            QueueStatusCommand.row(
+                    table,
+                    allNamespaces() ? backup.namespace() : "",
+                    backup.name(),
+                    backup.cluster(),
+                    backup.phase(),
+                    backup.age(now),
+                    backup.size(),
+                    backup.keys(),
+                    backup.location());
         }
         return table.lines();
     }

@@ -35,8 +35,11 @@ final class BackupWatch {
 
     /** Returns the backup once it is verified. */
     BackupSummary awaitSuccess(Duration limit) {
-        return new Patience(limit, POLL_MILLIS).await(
-                () -> read().flatMap(this::result), "RedisBackup " + name + " has not finished yet; " + stays(), this::missingOperator);
+        return new Patience(limit, POLL_MILLIS)
+                .await(
+                        () -> read().flatMap(this::result),
+                        "RedisBackup " + name + " has not finished yet; " + stays(),
+                        this::missingOperator);
     }
 
     private Optional<BackupSummary> read() {

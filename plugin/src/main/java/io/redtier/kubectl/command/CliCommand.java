@@ -28,7 +28,10 @@ final class CliCommand extends ClusterCommand {
     @Parameters(index = "0", paramLabel = "REDISCLUSTER", description = "Name of the RedisCluster.")
     private String name;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "COMMAND",
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "COMMAND",
             description = "Options of redis-cli, and a Redis command. Default: an interactive session.")
     private List<String> command = new ArrayList<>();
 
@@ -41,14 +44,23 @@ final class CliCommand extends ClusterCommand {
     @Option(names = "--sentinel", description = "Connect to a sentinel.")
     private boolean sentinel;
 
-    @Option(names = "--connect-timeout", paramLabel = "TIME", defaultValue = "30s", converter = TargetOptions.Time.class,
-            description = "How long to wait until Redis responds. COMMAND has no time limit. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--connect-timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = TargetOptions.Time.class,
+            description =
+                    "How long to wait until Redis responds. COMMAND has no time limit. Default: ${DEFAULT-VALUE}.")
     private Duration connectTimeout;
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        if (Stream.of(pod != null, shard != null, sentinel).filter(given -> given).count() > 1) {
-            throw new PluginFailure(ExitCode.USAGE, "--pod, --shard and --sentinel exclude each other; use one of them");
+        if (Stream.of(pod != null, shard != null, sentinel)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw new PluginFailure(
+                    ExitCode.USAGE, "--pod, --shard and --sentinel exclude each other; use one of them");
         }
         JsonNode cluster = kubectl.get(Kind.RedisCluster, name);
         CliTarget target = target(kubectl, cluster);
@@ -56,7 +68,8 @@ final class CliCommand extends ClusterCommand {
         if (CliTarget.isSharded(cluster)) {
             arguments.add(0, "-c");
             if (pod == null && shard == null && terminal.interactive()) {
-                terminal.say("note: commands without a key reach only " + target.pod() + "; choose a shard with --shard");
+                terminal.say(
+                        "note: commands without a key reach only " + target.pod() + "; choose a shard with --shard");
             }
         }
         return new CliSession(target, arguments, input(terminal), connectTimeout).run(kubectl);
@@ -66,7 +79,8 @@ final class CliCommand extends ClusterCommand {
         if (pod == null && !sentinel) {
             return CliTarget.primary(cluster, shard);
         }
-        List<JsonNode> pods = kubectl.list("pods", "--selector=redtier.io/component in (redis,sentinel),redtier.io/cluster=" + name);
+        List<JsonNode> pods =
+                kubectl.list("pods", "--selector=redtier.io/component in (redis,sentinel),redtier.io/cluster=" + name);
         return sentinel ? CliTarget.sentinel(cluster, pods) : CliTarget.named(cluster, pods, pod);
     }
 
@@ -75,6 +89,8 @@ final class CliCommand extends ClusterCommand {
         if (terminal.isOnAllStreams()) {
             return Input.TERMINAL;
         }
-        return command.isEmpty() || (command.get(0).startsWith("-") && !terminal.interactive()) ? Input.STREAM : Input.NONE;
+        return command.isEmpty() || (command.get(0).startsWith("-") && !terminal.interactive())
+                ? Input.STREAM
+                : Input.NONE;
     }
 }

@@ -68,9 +68,8 @@ abstract class DeadLetterChangeCommand extends ClusterCommand {
                                 ? " all dead letters"
                                 : " the dead letter" + (ids.size() == 1 ? " " : "s ") + String.join(", ", ids))
                         + " of the queue " + target.queue + "?");
-        long count = all
-                ? target.ask(kubectl, terminal, patience, actionForAll, "").getProcessed()
-                : 0;
+        long count =
+                all ? target.ask(kubectl, terminal, patience, actionForAll, "").getProcessed() : 0;
         List<String> unknown = new ArrayList<>();
         for (String id : ids.stream().distinct().toList()) {
             if (target.ask(kubectl, terminal, patience, action, id).getProcessed() == 0) {

@@ -65,7 +65,9 @@ final class FailoverCommand extends ClusterCommand {
         String successor = exchange.ask(
                 current -> new FailoverRequest(primary.pod(), Instant.now().getEpochSecond()),
                 (request, current) -> successor(current, request.pod()),
-                () -> primary.pod() + " is still the primary; see what the operator is waiting for: kubectl redtier status " + name);
+                () -> primary.pod()
+                        + " is still the primary; see what the operator is waiting for: kubectl redtier status "
+                        + name);
         terminal.out().println(successor + " is now the primary");
         return ExitCode.OK;
     }

@@ -70,7 +70,8 @@ final class QueueTarget {
     }
 
     /** Makes a request, waits for its end, and removes it, which also removes the answer from the status. */
-    QueueRequestStatus ask(Kubectl kubectl, Terminal terminal, Patience patience, QueueRequest.Action action, String argument) {
+    QueueRequestStatus ask(
+            Kubectl kubectl, Terminal terminal, Patience patience, QueueRequest.Action action, String argument) {
         RequestExchange exchange = new RequestExchange(kubectl, terminal, patience, RequestSlot.QUEUE, get(kubectl));
         // --all must not select jobs that die while the command waits for an earlier request.
         Instant confirmed = Instant.now();
@@ -78,8 +79,11 @@ final class QueueTarget {
         QueueRequestStatus answer = exchange.ask(
                 object -> QueueRequest.of(action, action.isForAll() ? confirmed : Instant.now(), queue, argument),
                 (request, object) -> {
-                    Optional<QueueRequestStatus> progress = answer(object).filter(status -> request.name().equals(status.getRequest()));
-                    error.set(progress.map(QueueRequestStatus::getError).map(why -> "; " + why).orElse(""));
+                    Optional<QueueRequestStatus> progress =
+                            answer(object).filter(status -> request.name().equals(status.getRequest()));
+                    error.set(progress.map(QueueRequestStatus::getError)
+                            .map(why -> "; " + why)
+                            .orElse(""));
                     return progress.filter(status -> status.getCompletionTime() != null);
                 },
                 () -> "the request has not finished yet, and the operator continues it; to cancel it, run: "

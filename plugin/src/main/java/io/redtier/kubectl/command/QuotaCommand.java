@@ -134,7 +134,8 @@ final class QuotaCommand extends ClusterCommand {
 
     private SubjectUsageStatus ask(RequestExchange exchange, String subject) {
         return exchange.ask(
-                policy -> new QuotaRequest(reset, Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), limit, plan, subject),
+                policy -> new QuotaRequest(
+                        reset, Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), limit, plan, subject),
                 QuotaCommand::answer,
                 () -> reset
                         ? "the operator has not answered yet, and will still reset the usage later; to cancel the reset, run: "

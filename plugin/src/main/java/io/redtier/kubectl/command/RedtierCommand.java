@@ -50,7 +50,9 @@ public final class RedtierCommand {
     public static int run(Terminal terminal, String... arguments) {
         // picocli would replace a Redis argument such as @admin with the content of that file.
         boolean isCli = arguments.length > 0 && arguments[0].equals(CliCommand.NAME);
-        return commandLine(terminal).setExpandAtFiles(!isCli).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        return commandLine(terminal)
+                .setExpandAtFiles(!isCli)
+                .execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
     static CommandLine commandLine(Terminal terminal) {

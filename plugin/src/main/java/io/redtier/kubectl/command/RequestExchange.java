@@ -51,7 +51,8 @@ final class RequestExchange {
      * @param answer finds the final answer in the object
      * @param unfinished the message for a timeout
      */
-    <R extends Request, A> A ask(Function<JsonNode, R> create, BiFunction<R, JsonNode, Optional<A>> answer, Supplier<String> unfinished) {
+    <R extends Request, A> A ask(
+            Function<JsonNode, R> create, BiFunction<R, JsonNode, Optional<A>> answer, Supplier<String> unfinished) {
         long start = System.nanoTime();
         R request = submit(create);
         Patience rest = new Patience(patience.timeout().minus(since(start)));
@@ -119,7 +120,8 @@ final class RequestExchange {
     void remove(String value) {
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
             JsonNode object = read();
-            if (!value.equals(slot.value(object)) || kubectl.annotateIfUnchanged(kind, object, slot.annotation(), null)) {
+            if (!value.equals(slot.value(object))
+                    || kubectl.annotateIfUnchanged(kind, object, slot.annotation(), null)) {
                 return;
             }
         }

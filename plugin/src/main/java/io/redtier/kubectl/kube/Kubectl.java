@@ -168,7 +168,13 @@ public final class Kubectl {
                 .putObject("annotations")
                 .put(annotation, value);
         try {
-            run(List.of("patch", kind.resource(), name(object), "--type=merge", "--field-manager=kubectl-annotate", "--patch=" + patch));
+            run(List.of(
+                    "patch",
+                    kind.resource(),
+                    name(object),
+                    "--type=merge",
+                    "--field-manager=kubectl-annotate",
+                    "--patch=" + patch));
             return true;
         } catch (PluginFailure e) {
             if (e.getMessage().startsWith(Failures.CONFLICT)) {

@@ -66,7 +66,8 @@ public enum RequestSlot {
                         : State.FREE;
             case QUOTA ->
                 QuotaRequest.parse(value)
-                        .map(request -> progress(request.reset(), answer(status.path("subjectUsage"), value, "time"), now))
+                        .map(request ->
+                                progress(request.reset(), answer(status.path("subjectUsage"), value, "time"), now))
                         .orElse(State.FREE);
             case QUEUE ->
                 QueueRequest.parse(value)
@@ -82,8 +83,10 @@ public enum RequestSlot {
 
     /** Returns whether a cache of a CachePolicy enables tags. */
     public static boolean enablesTags(JsonNode policy) {
-        return policy.at("/spec/caches").valueStream()
-                .anyMatch(cache -> cache.has("tags") && cache.at("/tags/enabled").asBoolean(true));
+        return policy.at("/spec/caches")
+                .valueStream()
+                .anyMatch(
+                        cache -> cache.has("tags") && cache.at("/tags/enabled").asBoolean(true));
     }
 
     /** Returns a field of the answer, if the answer belongs to this request. */
@@ -103,9 +106,14 @@ public enum RequestSlot {
     /** Decides by the spec, because the condition CachesNotEmptied may be about an earlier request. */
     private static boolean isPossible(PurgeRequest request, JsonNode policy) {
         if (!request.tags().isEmpty()) {
-            return enablesTags(policy) && request.tags().stream().allMatch(tag -> TagNames.problem(tag).isEmpty());
+            return enablesTags(policy)
+                    && request.tags().stream()
+                            .allMatch(tag -> TagNames.problem(tag).isEmpty());
         }
-        Set<String> caches = policy.at("/spec/caches").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        Set<String> caches = policy.at("/spec/caches")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         return request.of(caches).isPresent();
     }
 
@@ -118,8 +126,11 @@ public enum RequestSlot {
     private static boolean isSwitchingOver(String value, JsonNode status, Instant now) {
         JsonNode nodes = status.path("nodes");
         return !value.equals(status.path("lastFailoverRequest").asText())
-                && FailoverRequest.parse(value).filter(request -> request.isWithin(FailoverRequest.LIFETIME, now)).stream()
-                        .flatMap(request -> nodes.valueStream().filter(node -> node.path("pod").asText().equals(request.pod())))
+                && FailoverRequest.parse(value)
+                        .filter(request -> request.isWithin(FailoverRequest.LIFETIME, now))
+                        .stream()
+                        .flatMap(request -> nodes.valueStream()
+                                .filter(node -> node.path("pod").asText().equals(request.pod())))
                         .anyMatch(node -> !hasSuccessor(node, nodes));
     }
 

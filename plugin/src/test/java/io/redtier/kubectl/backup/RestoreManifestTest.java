@@ -11,7 +11,8 @@ class RestoreManifestTest {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private static RestoreManifest manifest(String cluster, String name) throws IOException {
-        BackupSummary backup = BackupSummary.of(YAML.readTree("{metadata: {name: one}, spec: {clusterRef: {name: shop}}}"));
+        BackupSummary backup =
+                BackupSummary.of(YAML.readTree("{metadata: {name: one}, spec: {clusterRef: {name: shop}}}"));
         return RestoreManifest.of(backup, "redtier.io/v1", SourceSpec.of(YAML.readTree(cluster)), name);
     }
 

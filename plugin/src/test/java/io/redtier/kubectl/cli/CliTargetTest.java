@@ -30,8 +30,10 @@ class CliTargetTest {
 
     @Test
     void thePrimaryOfACopyMayBeAReplicaOfItsSource() throws IOException {
-        assertThat(CliTarget.primary(cluster("mode: Sentinel", "currentPrimary: s-1"), null)).isEqualTo(new CliTarget("s-1", Role.PRIMARY));
-        assertThat(CliTarget.primary(cluster("mode: Sentinel, source: {}", "currentPrimary: s-1"), null)).isEqualTo(new CliTarget("s-1", Role.ANY));
+        assertThat(CliTarget.primary(cluster("mode: Sentinel", "currentPrimary: s-1"), null))
+                .isEqualTo(new CliTarget("s-1", Role.PRIMARY));
+        assertThat(CliTarget.primary(cluster("mode: Sentinel, source: {}", "currentPrimary: s-1"), null))
+                .isEqualTo(new CliTarget("s-1", Role.ANY));
     }
 
     @Test

@@ -32,15 +32,18 @@ class BackupCommandsMockTest extends CommandFixture {
 
         reportStatus(backup, SUCCEEDED);
 
-        assertThat(command.join()).extracting(Result::exitCode, Result::out)
+        assertThat(command.join())
+                .extracting(Result::exitCode, Result::out)
                 .containsExactly(0, name + " is verified: 7 keys, 1.5 KiB, in s3://vault/redis/default/shop/one\n");
         assertFails(kubectl.run("backup", "shop", "--pvc=backups", "--name", name), 2, "already exists");
     }
 
     @Test
     void reportsAFailureAndAMissingClaim() {
-        for (List<String> end : List.of(List.of("Failed", "BackupFailed"), List.of("Pending", "PersistentVolumeClaimMissing"))) {
-            CompletableFuture<Result> command = kubectl.start("backup", "shop", "--pvc=a", "--name=one", "--timeout=2m");
+        for (List<String> end :
+                List.of(List.of("Failed", "BackupFailed"), List.of("Pending", "PersistentVolumeClaimMissing"))) {
+            CompletableFuture<Result> command =
+                    kubectl.start("backup", "shop", "--pvc=a", "--name=one", "--timeout=2m");
             reportStatus(awaitBackup(), """
                     phase: %s, conditions: [{type: Verified, status: "False", reason: %s, message: the cause,
                       lastTransitionTime: "2026-01-01T00:00:00Z"}]""".formatted(end.get(0), end.get(1)));
@@ -66,16 +69,22 @@ class BackupCommandsMockTest extends CommandFixture {
         assertFails(kubectl.run("backup", "shop", "--name=A b"), 2, "--name 'A b' is invalid");
         assertFails(kubectl.run("backup", "-n", "other", "list"), 2, "after 'list'");
         assertFails(kubectl.run("backup", "list", "shops"), 4, "did you mean 'shop'");
-        assertFails(kubectl.runAlone("backup", "--kubeconfig=" + server.kubeconfig(), "--request-timeout=2m", "--", "list"), 4, "no RedisCluster 'list'");
+        assertFails(
+                kubectl.runAlone("backup", "--kubeconfig=" + server.kubeconfig(), "--request-timeout=2m", "--", "list"),
+                4,
+                "no RedisCluster 'list'");
     }
 
     @Test
     void listsTheNewestFirstAndIncludesDeletedSources() {
-        reportStatus(create("a", "gone", ""), SUCCEEDED + ", startedAt: '" + Instant.now().minus(Duration.ofHours(26)) + "'");
+        reportStatus(
+                create("a", "gone", ""),
+                SUCCEEDED + ", startedAt: '" + Instant.now().minus(Duration.ofHours(26)) + "'");
         create("b", "shop", "");
 
         assertThat(kubectl.run("backup", "list").out())
-                .matches("NAME .*\nb +shop +Pending .*\na +gone +Succeeded +26h +1.5 KiB +7 +s3://vault/redis/default/shop/one\n");
+                .matches(
+                        "NAME .*\nb +shop +Pending .*\na +gone +Succeeded +26h +1.5 KiB +7 +s3://vault/redis/default/shop/one\n");
         assertThat(kubectl.run("backup", "list", "gone", "-A").out()).matches("NAMESPACE .*\ndefault +a .*\n");
     }
 
@@ -88,7 +97,8 @@ class BackupCommandsMockTest extends CommandFixture {
         Result result = kubectl.run("backup", "manifest", "one");
 
         assertThat(result.err()).isEmpty();
-        assertThat(result.out()).contains("name: \"gone-restored\"", "backup: \"one\"", "tls: {}", "activedefrag: \"no\"");
+        assertThat(result.out())
+                .contains("name: \"gone-restored\"", "backup: \"one\"", "tls: {}", "activedefrag: \"no\"");
         client().resource(result.out()).create();
     }
 
@@ -115,12 +125,20 @@ class BackupCommandsMockTest extends CommandFixture {
                 kind: RedisBackup
                 metadata: {name: %s, namespace: default, annotations: {%s}}
                 spec: {clusterRef: {name: %s}}
-                """.formatted(name, annotations, cluster), RedisBackup.class)).create();
+                """.formatted(name, annotations, cluster), RedisBackup.class))
+                .create();
     }
 
     private static RedisBackup awaitBackup() {
-        return Awaitility.await().atMost(PATIENCE)
-                .until(() -> client().resources(RedisBackup.class).inNamespace("default").list().getItems(), items -> !items.isEmpty()).get(0);
+        return Awaitility.await()
+                .atMost(PATIENCE)
+                .until(
+                        () -> client().resources(RedisBackup.class)
+                                .inNamespace("default")
+                                .list()
+                                .getItems(),
+                        items -> !items.isEmpty())
+                .get(0);
     }
 
     private static void reportStatus(RedisBackup backup, String fields) {

@@ -42,7 +42,8 @@ class CliIT {
 
     private static EmbeddedClusterExtension kubernetes() {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder().crds(Path.of("../crds"));
-        return new EmbeddedClusterExtension(ServerLine.images().map(builder::images).orElse(builder));
+        return new EmbeddedClusterExtension(
+                ServerLine.images().map(builder::images).orElse(builder));
     }
 
     @BeforeAll
@@ -62,7 +63,8 @@ class CliIT {
     void argumentsStayText() throws Exception {
         String file = "@" + Files.writeString(directory.resolve("file"), "content");
 
-        Result result = cli("", "shop", "--", "EVAL", "return ARGV", "0", "a  b", "$(id);'\"*", "", file, "--help", "--");
+        Result result =
+                cli("", "shop", "--", "EVAL", "return ARGV", "0", "a  b", "$(id);'\"*", "", file, "--help", "--");
 
         assertThat(result).isEqualTo(new Result(0, "a  b\n$(id);'\"*\n\n" + file + "\n--help\n--\n", ""));
     }
@@ -76,9 +78,13 @@ class CliIT {
 
     @Test
     void waitsForASlowServerAndFailsIfItHangs() throws Exception {
-        assertThat(cli("CLIENT PAUSE 2500\nPING\nCLIENT PAUSE 600000\n", "open", "--pod=open-1")).isEqualTo(new Result(0, "OK\nPONG\nOK\n", ""));
+        assertThat(cli("CLIENT PAUSE 2500\nPING\nCLIENT PAUSE 600000\n", "open", "--pod=open-1"))
+                .isEqualTo(new Result(0, "OK\nPONG\nOK\n", ""));
 
-        assertFails(cli("", "open", "--pod=open-1", "--connect-timeout=1s", "--", "PING"), 1, "pod open-1 did not reply within 1 s");
+        assertFails(
+                cli("", "open", "--pod=open-1", "--connect-timeout=1s", "--", "PING"),
+                1,
+                "pod open-1 did not reply within 1 s");
     }
 
     @Test
@@ -92,7 +98,8 @@ class CliIT {
     void showsNoPasswordAndStopsTheClientWithThePlugin() throws Exception {
         Process plugin = start("", "shop", "--", "BLPOP", "nothing", "0");
         try {
-            Awaitility.await().atMost(PATIENCE).until(CliIT::blockedProcesses, lines -> lines.stream().anyMatch(line -> line.matches("\\S*redis-cli .*")));
+            Awaitility.await().atMost(PATIENCE).until(CliIT::blockedProcesses, lines -> lines.stream()
+                    .anyMatch(line -> line.matches("\\S*redis-cli .*")));
             assertThat(blockedProcesses()).noneMatch(line -> line.contains(CliPods.PASSWORD));
         } finally {
             plugin.destroyForcibly();
@@ -109,7 +116,9 @@ class CliIT {
         pods.awaitAddress("wide-1");
         assertThat(cli(join, "wide", "--pod=wide-1")).isEqualTo(new Result(0, "OK\nOK\n", ""));
 
-        Awaitility.await().atMost(PATIENCE).until(() -> cli("", "wide", "--", "SET", "key", "1"), new Result(0, "OK\n", "")::equals);
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> cli("", "wide", "--", "SET", "key", "1"), new Result(0, "OK\n", "")::equals);
     }
 
     @Slow
@@ -127,7 +136,8 @@ class CliIT {
     }
 
     private static List<String> blockedProcesses() {
-        return ProcessHandle.current().descendants()
+        return ProcessHandle.current()
+                .descendants()
                 .flatMap(process -> process.info().commandLine().stream())
                 .filter(line -> line.contains("BLPOP nothing"))
                 .toList();
@@ -141,8 +151,13 @@ class CliIT {
     private Result cli(String input, String... arguments) throws IOException, InterruptedException {
         Process process = start(input, arguments);
         try {
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as("the plugin exits").isTrue();
-            return new Result(process.exitValue(), Files.readString(directory.resolve("out")), Files.readString(directory.resolve("err")));
+            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .as("the plugin exits")
+                    .isTrue();
+            return new Result(
+                    process.exitValue(),
+                    Files.readString(directory.resolve("out")),
+                    Files.readString(directory.resolve("err")));
         } finally {
             process.destroy();
         }
@@ -150,9 +165,15 @@ class CliIT {
 
     private Process start(String input, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"), Main.class.getName(), "cli",
-                "--request-timeout=1m", "--kubeconfig=" + KUBERNETES.cluster().kubeconfig()));
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "cli",
+                "--request-timeout=1m",
+                "--kubeconfig=" + KUBERNETES.cluster().kubeconfig()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(Files.writeString(directory.resolve("in"), input).toFile())

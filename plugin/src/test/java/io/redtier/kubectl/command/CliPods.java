@@ -32,11 +32,16 @@ record CliPods(KubernetesClient client) {
                 """.formatted(name, spec), RedisCluster.class);
         client.resource(cluster).create();
         client.resource(cluster).patchStatus();
-        SecretBuilder files = new SecretBuilder().withNewMetadata().withName(name).withNamespace("default").endMetadata();
+        SecretBuilder files = new SecretBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace("default")
+                .endMetadata();
         if (!transport.isEmpty()) {
             NodeCertificate node = NodeCertificate.get();
             files.addToStringData(Map.of("transport", transport, "username", "admin", "password", PASSWORD))
-                    .addToStringData(Map.of("ca.crt", node.certificate(), "tls.crt", node.certificate(), "tls.key", node.key()));
+                    .addToStringData(
+                            Map.of("ca.crt", node.certificate(), "tls.crt", node.certificate(), "tls.key", node.key()));
         }
         client.resource(files.build()).create();
     }
@@ -60,11 +65,18 @@ record CliPods(KubernetesClient client) {
                         - {name: files, mountPath: /etc/redtier/tls}
                         - {name: tmp, mountPath: /tmp}
                   volumes: [{name: files, secret: {secretName: %1$s}}, {name: tmp, emptyDir: {}}]
-                """.formatted(cluster, name, component, image, options, component.equals("sentinel") ? 26379 : 6379)).create();
+                """.formatted(
+                                cluster, name, component, image, options, component.equals("sentinel") ? 26379 : 6379))
+                .create();
     }
 
     /** Waits until a pod is ready, and returns its address. */
     String awaitAddress(String pod) {
-        return client.pods().inNamespace("default").withName(pod).waitUntilReady(1, TimeUnit.MINUTES).getStatus().getPodIP();
+        return client.pods()
+                .inNamespace("default")
+                .withName(pod)
+                .waitUntilReady(1, TimeUnit.MINUTES)
+                .getStatus()
+                .getPodIP();
     }
 }

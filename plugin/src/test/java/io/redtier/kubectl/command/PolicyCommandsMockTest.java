@@ -118,7 +118,9 @@ class PolicyCommandsMockTest extends CommandFixture {
                 .contains(
                         "will still reset the usage later",
                         "kubectl annotate ratelimitpolicy api -n default redtier.io/quota-");
-        assertThat(kubectl.run("quota", "api", "monthly", "other", "--timeout=1ms").exitCode()).isEqualTo(2);
+        assertThat(kubectl.run("quota", "api", "monthly", "other", "--timeout=1ms")
+                        .exitCode())
+                .isEqualTo(2);
         assertThat(stored.get().getMetadata().getAnnotations().get("redtier.io/quota"))
                 .startsWith("reset/");
     }

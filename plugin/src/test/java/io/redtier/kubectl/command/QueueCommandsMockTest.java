@@ -90,7 +90,9 @@ class QueueCommandsMockTest extends CommandFixture {
                         .err())
                 .contains("the operator continues it");
 
-        assertThat(kubectl.run("queue", "dead", "mail", "mails", "--timeout=1ms").err()).contains("has not finished");
+        assertThat(kubectl.run("queue", "dead", "mail", "mails", "--timeout=1ms")
+                        .err())
+                .contains("has not finished");
         assertThat(annotation()).startsWith("retry-all/");
     }
 

@@ -72,7 +72,9 @@ class SimultaneousRequestsMockTest extends CommandFixture {
         awaitRequestOtherThan("");
 
         client().resource(read(POLICY, CachePolicy.class))
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"redtier.io/empty\": \"prices/1\"}}}");
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"redtier.io/empty\": \"prices/1\"}}}");
 
         assertThat(purge.join().exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(purge.join().err()).contains("was replaced or removed");
@@ -89,7 +91,9 @@ class SimultaneousRequestsMockTest extends CommandFixture {
     }
 
     private String awaitRequestOtherThan(String earlier) {
-        return Awaitility.await().atMost(Duration.ofSeconds(40)).until(this::request, value -> !value.isEmpty() && !value.equals(earlier));
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(40))
+                .until(this::request, value -> !value.isEmpty() && !value.equals(earlier));
     }
 
     private static void answer(String request) {

@@ -35,7 +35,8 @@ class RequestSlotTest {
             FAILOVER | FREE    | s-0/1800000000 | {nodes: [{pod: s-0, role: Primary}], lastFailoverRequest: s-0/1800000000}
             FAILOVER | FREE    | s-0/1799999700 | {nodes: [{pod: s-0, role: Primary}]}
             """)
-    void onlyAnUnfinishedValidChangeIsPending(RequestSlot slot, RequestSlot.State expected, String value, String status) throws IOException {
+    void onlyAnUnfinishedValidChangeIsPending(RequestSlot slot, RequestSlot.State expected, String value, String status)
+            throws IOException {
         JsonNode object = new YAMLMapper().readTree("""
                 metadata: {annotations: {%s: "%s"}}
                 spec: {caches: {a: {tags: {}}}}

@@ -23,7 +23,9 @@ public final class SourceSpec {
         JsonNode update = cluster.at("/status/update");
         if (update.has("version")
                 && update.path("from").equals(spec.get("version"))
-                && update.path("server").asText("Redis").equals(spec.path("server").asText("Redis"))) {
+                && update.path("server")
+                        .asText("Redis")
+                        .equals(spec.path("server").asText("Redis"))) {
             spec.set("version", update.get("version"));
         }
         JsonNode scaled = cluster.at("/status/autoscaling");
@@ -38,7 +40,8 @@ public final class SourceSpec {
     /** Returns the spec that a RedisBackup records; empty if it is from before version 1.2.0, or the record is damaged. */
     public static Optional<ObjectNode> recordedIn(JsonNode backup) {
         try {
-            JsonNode spec = JSON.readTree(backup.at("/metadata/annotations").path(ANNOTATION).asText());
+            JsonNode spec = JSON.readTree(
+                    backup.at("/metadata/annotations").path(ANNOTATION).asText());
             return spec.has("mode") ? Optional.of((ObjectNode) spec) : Optional.empty();
         } catch (JsonProcessingException e) {
             return Optional.empty();

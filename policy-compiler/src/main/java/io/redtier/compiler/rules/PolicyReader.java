@@ -150,8 +150,7 @@ public final class PolicyReader {
     }
 
     private static String request(PolicyKind kind, ObjectMeta metadata) {
-        return annotation(
-                metadata, kind == PolicyKind.CACHE ? QueueRequest.ANNOTATION : QuotaRequest.ANNOTATION);
+        return annotation(metadata, kind == PolicyKind.CACHE ? QueueRequest.ANNOTATION : QuotaRequest.ANNOTATION);
     }
 
     private static String annotation(ObjectMeta metadata, String annotation) {

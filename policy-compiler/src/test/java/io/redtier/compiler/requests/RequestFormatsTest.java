@@ -26,7 +26,10 @@ class RequestFormatsTest {
     void writesAndReadsTheOtherRequests() {
         check(new QuotaRequest(true, "1", "daily", "a/%2F", "x/y"), "reset/1/daily/a%2F%252F/x/y", QuotaRequest::parse);
         check(new QuotaRequest(false, "1", "daily", null, "ann"), "show/1/daily//ann", QuotaRequest::parse);
-        check(QueueRequest.of(QueueRequest.Action.RETRY_ALL, TIME, "mails", ""), "retry-all/1800000000.120/mails/", QueueRequest::parse);
+        check(
+                QueueRequest.of(QueueRequest.Action.RETRY_ALL, TIME, "mails", ""),
+                "retry-all/1800000000.120/mails/",
+                QueueRequest::parse);
         check(RecordRequest.of(Duration.ofSeconds(90), TIME), "1m30s/1800000000120", RecordRequest::parse);
         check(new FailoverRequest("shop-0", TIME.getEpochSecond()), "shop-0/1800000000", FailoverRequest::parse);
     }
