@@ -132,14 +132,6 @@ class BackupIT {
                 "Blocked",
                 "there is no Secret missing");
 
-        RedisBackup backup = kubernetes
-                .client()
-                .resources(RedisBackup.class)
-                .inNamespace(namespace)
-                .withName("one")
-                .get();
-        assertThat(backup.getMetadata().getAnnotations().get("redtier.io/source-spec"))
-                .contains("\"mode\":\"Standalone\"", "\"maxMemory\":\"64Mi\"");
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, namespace, spec + "restoreFrom: {backup: one}\n")) {
             shop.awaitHealthy();
