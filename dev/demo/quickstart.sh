@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Runs the commands of docs/quickstart.md and compares their output with the page. Sourced; expects ROOT and story.sh.
+# Runs the commands of docs/quickstart.md and compares their output with the page. Sourced; expects ROOT and dev/e2e.
 
 # read_quickstart DIRECTORY: writes the page's Nth sh block to N.sh, its section's heading to N.heading, and the text block that
 # follows it to N.text.

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Steps of the end-to-end cases that install, upgrade and remove the operator. Sourced by suite.sh.
 
-in_system() { "$1" --namespace redtier-system "${@:2}"; }
 operators() { in_system kubectl get pods --selector app.kubernetes.io/component=operator --output "jsonpath={range .items[*]}$1{\"\n\"}{end}"; }
 operator_pods() { operators '{.metadata.name}'; }
 installed_version() { in_system helm list --output json | jq -r '.[].app_version'; }

@@ -2,11 +2,6 @@
 # Steps of the end-to-end cases that create RedisClusters and use them. Sourced by suite.sh.
 # Clients run in the pod "client", so a case needs nothing but a kubeconfig.
 
-# field OBJECT JSONPATH
-field() { k get "$1" --output "jsonpath={$2}"; }
-# condition OBJECT TYPE FIELD
-condition() { field "$1" ".status.conditions[?(@.type==\"$2\")].$3"; }
-
 # apply_redis NAME SPEC_LINE...
 apply_redis() {
   k apply -f - >/dev/null <<YAML
@@ -18,21 +13,6 @@ spec:
   memory: {maxMemory: 32Mi, policy: noeviction}
 $(printf '  %s\n' "${@:2}")
 YAML
-}
-
-is_healthy() { [ "$(field "rdc/$1" .status.phase)" = Ready ]; }
-
-await_healthy() {
-  until_true 420 is_healthy "$1" || untrue "RedisCluster $1 is not healthy: $(field "rdc/$1" .status.conditions)"
-  seen "RedisCluster $1 is healthy ($TOOK_MS ms)"
-}
-
-primaries() { field "rdc/$1" '.status.nodes[?(@.role=="Primary")].pod'; }
-
-# Changes when a Redis pod of the RedisCluster is replaced or restarted.
-redis_processes() {
-  k get pods --selector "redtier.io/cluster=$1,redtier.io/component=redis" \
-    --output 'jsonpath={range .items[*]}{.metadata.uid}/{.status.containerStatuses[0].restartCount} {end}'
 }
 
 # crash_redis NAME POD: makes Redis exit without saving, and without the switchover that precedes the deletion of a pod.
@@ -155,19 +135,8 @@ YAML
   did "RedisBackup $2 is verified" k wait --for=condition=Verified "rbak/$2" --timeout "${3:-5m}"
 }
 
-has_reason() { [ "$(condition "$1" "$2" reason)" = "$3" ]; }
-
-# await_condition OBJECT TYPE REASON PATTERN: waits for the reason, and matches the message.
-await_condition() {
-  until_true 90 has_reason "$@" || untrue "$2 of $1 does not have the reason $3: $(field "$1" .status.conditions)"
-  expect_like "$2 of $1 ($TOOK_MS ms)" "$(condition "$1" "$2" message)" "$4"
-}
-
 # as_administrator POD COMMAND...: sends a command to the Redis node of a pod, without TLS.
 as_administrator() {
   # shellcheck disable=SC2016
   k exec "$1" --container redis -- sh -c 'REDISCLI_AUTH=$(cat /etc/redtier/auth/password) redis-cli "$@"' - "${@:2}"
 }
-
-# has_event NAME REASON
-has_event() { [ -n "$(k get events --field-selector "involvedObject.name=$1,reason=$2" --output name)" ]; }

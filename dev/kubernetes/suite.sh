@@ -24,7 +24,7 @@ test_on_kubernetes() {
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
   done
   [ $# = 0 ] || names=("$@")
-  for name in cli/story.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes,recipes,shop,prices,autoscaling,argo-cd}.sh; do
+  for name in e2e/library.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes,recipes,shop,prices,autoscaling,argo-cd}.sh; do
     # shellcheck source=/dev/null
     . "$ROOT/dev/$name"
   done
@@ -111,8 +111,6 @@ run_case() {
 unsupported_policies() { [ "$PROVIDER" = kind ] || cat "$REAL"/logs/node-*-enforce.py.log; }
 
 audit_log() { "${AUDIT_COMMAND[@]}"; }
-
-k() { kubectl --namespace "$NAMESPACE" "$@"; }
 
 # Succeeds, and says why, if a case that runs programs on the control plane's host cannot run.
 lacks_control_plane_host() {

@@ -4,8 +4,8 @@
 
 # shellcheck source=dev/release/release.sh
 . "$ROOT/dev/release/release.sh"
-# shellcheck source=dev/cli/story.sh
-. "$ROOT/dev/cli/story.sh"
+# shellcheck source=dev/e2e/library.sh
+. "$ROOT/dev/e2e/library.sh"
 # shellcheck source=dev/demo/quickstart.sh
 . "$ROOT/dev/demo/quickstart.sh"
 # shellcheck source=dev/release/test/isolation.sh
@@ -101,7 +101,7 @@ publish_once() {
   refused "the same version again" 'never replaced' release_with_test_keys offline publish
 }
 
-# Replaces the function of story.sh, which would query the cluster of the caller's kubeconfig.
+# Replaces the function of dev/e2e, which would query the cluster of the caller's kubeconfig.
 untrue() {
   printf '    FAILED: %s\n' "$*" >&2
   [ -z "${PULL_REDTIER_IMAGES:-}" ] || real_kubectl cluster-info dump --all-namespaces --output-directory "$TEST/diagnostics" >&2 || :
