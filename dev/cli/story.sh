@@ -45,3 +45,12 @@ request() {
 header() { printf '%s\n' "$HEADERS" | sed -n "s/^$1: //Ip" | sed -n 1p; }
 
 primary_pod() { kubectl -n shop get pods -l redtier.io/cluster=shop,redtier.io/role=primary -o jsonpath='{.items[*].metadata.name}'; }
+
+# has_new_primary FORMER_POD
+has_new_primary() { prints_other "$1" primary_pod && [[ $PRINTED != *" "* ]]; }
+
+# Installs kubectl redtier for this scenario.
+use_plugin() {
+  did "./redtier plugin" env XDG_DATA_HOME="$DEMO/data" "$ROOT/redtier" plugin --bin "$DEMO/bin"
+  PATH=$DEMO/bin:$PATH
+}

@@ -34,7 +34,7 @@ run_quickstart() {
   local script block
   for script in "${@:2}"; do
     block=${script%.sh}
-    if [ "$QUICKSTART_SECTION" != "$(cat "$block.heading")" ]; then
+    if ! prints "$QUICKSTART_SECTION" cat "$block.heading"; then
       QUICKSTART_SECTION=$(cat "$block.heading")
       step "$QUICKSTART_SECTION"
     fi

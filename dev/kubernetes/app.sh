@@ -55,7 +55,7 @@ sidecar_version() { k get pods --selector app=web --output 'jsonpath={.items[*].
 
 # statuses USER COUNT: sends requests through the Service and counts the status codes, as in "200=5 429=3".
 statuses() {
-  k exec -i deployment/web --container web -- python3 - "$@" <<'PYTHON' | sort | uniq -c | awk '{ print $2 "=" $1 }' | xargs
+  k exec -i deployment/web --container web -- python3 - "$@" <<'PYTHON' | tally
 import http.client, sys
 for _ in range(int(sys.argv[2])):
     connection = http.client.HTTPConnection("web", timeout=10)

@@ -100,7 +100,7 @@ push() {
 has_refreshed() {
   local stale
   stale=$(argo get applications --output json | jq -r --arg head "$(git -C "$GIT_REPOSITORY" rev-parse HEAD)" \
-    '.items[] | select(.status.sync.revision != $head) | .metadata.name')
+    '.items[] | select(.status.sync.revision != $head) | .metadata.name') || return
   [ -n "$stale" ] || return 0
   xargs -I NAME kubectl --namespace argocd annotate --overwrite application/NAME argocd.argoproj.io/refresh=normal <<<"$stale"
   sleep 2

@@ -45,7 +45,7 @@ overload_replicas() {
   # shellcheck disable=SC2016
   k exec client -- sh -c 'rm -f /tmp/stop-reading; until [ -e /tmp/stop-reading ]; do
     redis-benchmark -h shop-read -a "$0" -c 2 -P 100 -n 200000 -q GET key-1 || exit; done' \
-    "$(field secret/shop-auth .data.password | base64 -d)" >/dev/null &
+    "$(secret_value shop-auth password)" >/dev/null &
   did "the autoscaler asks for a second replica" k wait --for='jsonpath={.spec.replicas}=2' rdc/shop --timeout 4m
   k exec client -- touch /tmp/stop-reading
 }

@@ -70,7 +70,7 @@ worker_nodes() { kubectl get nodes --selector '!node-role.kubernetes.io/control-
 
 # move_pod POD NODE: re-creates a pod that has no volume on this Kubernetes node.
 move_pod() {
-  [ "$(node_of "$1")" != "$2" ] || return 0
+  ! prints "$2" node_of "$1" || return 0
   kubectl cordon --selector "kubernetes.io/hostname!=$2" >/dev/null
   k delete pod "$1" >/dev/null
   until_true 120 k wait --for=condition=Ready "pod/$1" --timeout 5s || untrue "$1 is not ready on $2"

@@ -4,11 +4,11 @@
 operators() { in_system kubectl get pods --selector app.kubernetes.io/component=operator --output "jsonpath={range .items[*]}$1{\"\n\"}{end}"; }
 operator_pods() { operators '{.metadata.name}'; }
 installed_version() { in_system helm list --output json | jq -r '.[].app_version'; }
-has_custom_values() { [ "$(in_system helm get values redtier --output json | jq length)" != 0 ]; }
+custom_values() { in_system helm get values redtier --output json | jq length; }
 
 # Installs the chart of this checkout with its default values, unless an earlier case has done so.
 use_current_operator() {
-  [ "$(installed_version)" != "$(product_version)" ] || has_custom_values || return 0
+  if prints "$(product_version)" installed_version && prints 0 custom_values; then return; fi
   remove_redtier
   install_chart "$ROOT/helm/redtier" "$(product_version)"
 }
@@ -62,7 +62,7 @@ await_operators() {
   until_true 120 only_operators_of "$1" || untrue "the operators are not all of version $1: $(operators '{.spec.containers[0].image}' | xargs)"
   until_true 60 has_leader || untrue "no running operator holds the Lease"
   # Not for earlier releases: on a busy machine 0.1.0 exits when it is late to renew its Lease.
-  [ "$1" != "$(product_version)" ] \
+  prints_other "$1" product_version \
     || expect "restarts of the operators" "$(operators '{.status.containerStatuses[0].restartCount}' | sort -u)" 0
 }
 

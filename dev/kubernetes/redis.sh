@@ -18,8 +18,8 @@ YAML
 # crash_redis NAME POD: makes Redis exit without saving, and without the switchover that precedes the deletion of a pod.
 crash_redis() {
   local tls=()
-  [ -z "$(binding "$1" ca.crt)" ] || tls=(--tls --cacert "/tmp/$1.crt")
-  k exec client -- env "REDISCLI_AUTH=$(field "secret/$1-auth" .data.password | base64 -d)" \
+  prints "" binding "$1" ca.crt || tls=(--tls --cacert "/tmp/$1.crt")
+  k exec client -- env "REDISCLI_AUTH=$(secret_value "$1-auth" password)" \
     redis-cli "${tls[@]}" -h "$(field "pod/$2" .status.podIP)" SHUTDOWN NOSAVE NOW
 }
 

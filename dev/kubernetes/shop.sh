@@ -82,7 +82,7 @@ stop_visitors() {
 # expect_no_errors NAME
 expect_no_errors() {
   expect_like "requests that succeeded" "$(grep -c ' 200$' "$SUITE/$NAMESPACE-$1")" '^[1-9][0-9]'
-  expect "requests that failed" "$(grep -v ' 200$\|^stopped$' "$SUITE/$NAMESPACE-$1" | head -n 5)" ""
+  expect "requests that failed" "$(matching -v ' 200$\|^stopped$' "$SUITE/$NAMESPACE-$1" | sed -n 1,5p)" ""
 }
 
 # overload_shop COLOUR: sends requests until a further pod is ready. Sets DECIDED_MS to the time until the autoscaler asked for it.

@@ -12,7 +12,6 @@ kind: RedisCluster
 metadata: {name: $1}
 spec: {version: '8.0', memory: {maxMemory: 32Mi, policy: noeviction}, config: {slowlog-max-len: '$2'}, $3}"
 }
-is_observed() { [ "$(field "rdc/$1" .status.observedGeneration)" = "$(field "rdc/$1" .metadata.generation)" ]; }
 
 # apply_all MAXLEN: sets a directive that needs no restart, and waits until the operator has written the status.
 apply_all() {
@@ -29,26 +28,26 @@ $(manifest shards "$1" 'mode: Cluster, shards: 3, replicas: 0')"
 
 all_processes() {
   local name
-  for name in "${NAMES[@]}"; do redis_processes "$name"; done
+  for name in "${NAMES[@]}"; do redis_processes "$name" || return; done
 }
-has_restarted() { [ "$(all_processes)" != "$processes" ]; }
+has_same_processes() { prints "$processes" all_processes; }
 
 # A changed pod template would restart Redis later, or ask for an approval.
 templates() {
   local name
-  for name in "${NAMES[@]}"; do field "statefulset/$name" .status.updateRevision && echo; done | xargs
+  for name in "${NAMES[@]}"; do field "statefulset/$name" .status.updateRevision || exit; echo; done | xargs
 }
 
 expect_undisturbed() {
   local name
-  ! until_true 20 has_restarted || untrue "Redis was restarted"
+  stays_true 20 has_same_processes || untrue "Redis was restarted"
   for name in "${NAMES[@]}"; do
     await_healthy "$name"
     expect "ConfigurationApplied of $name" "$(condition "rdc/$name" ConfigurationApplied reason)" Applied
     expect_keys "$name" 200
   done
   expect "the pod templates" "$(templates)" "$revisions"
-  ! has_restarted || untrue "Redis was restarted"
+  has_same_processes || untrue "Redis was restarted"
 }
 
 protected_pods() { field pods '.items[?(@.metadata.annotations.karpenter\.sh/do-not-disrupt=="true")].metadata.name'; }

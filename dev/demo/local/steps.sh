@@ -63,7 +63,7 @@ check_edits() {
   step "A wrong edit keeps the last good document"
   set_limit 2 many
   until_true 30 logs_error "$@" || untrue "the renderer does not report the edit"
-  expect_like "the renderer" "$("$@" 2>&1 | grep -m 1 'error: RateLimitPolicy')" 'catalog-policies.yaml:[0-9]+: error: .*rate.limit'
+  expect_like "the renderer" "$("$@" 2>&1 | grep 'error: RateLimitPolicy' | sed -n 1p)" 'catalog-policies.yaml:[0-9]+: error: .*rate.limit'
   expect "the limit" "$(limit)" 2
   change_limit many 7
 }

@@ -77,7 +77,7 @@ check_contents() {
   tar xzf "redtier-kustomize-$VERSION.tar.gz"
   did "kubectl kustomize" as_user kubectl kustomize kustomize/operator
   expect "kinds" "$(sed -n 's/^kind: //p' <<<"$OUT" | sort | xargs)" "$(sed -n 's/^kind: //p' redtier.yaml | sort | xargs)"
-  expect "lines with a key" "$(grep -c '^ *tls\.key:' redtier.yaml || :)" 0
+  expect "lines with a key" "$(matching -c '^ *tls\.key:' redtier.yaml)" 0
   check_schemas
 }
 

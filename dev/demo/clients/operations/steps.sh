@@ -55,8 +55,7 @@ CLIENTS
 
 # missing_clients CLUSTER ROUND
 missing_clients() { grep -vxFf <(k logs "clients-$1" | sed -n "s/^wrote $2|//p") <(expected_clients "$1") || :; }
-all_wrote() { [ -z "$(missing_clients "$@")" ] || { sleep 1 && false; }; }
-status_of() { k get rdc "$1" -o "jsonpath={.status$2}"; }
+all_wrote() { prints "" missing_clients "$@" || { sleep 1 && false; }; }
 is_ready() {
   k get rdc "$1" -o 'jsonpath={.metadata.generation} {.status.observedGeneration} {.status.phase}' | grep -qE '^([0-9]+) \1 Ready$' \
     || { sleep 1 && false; }
@@ -72,7 +71,7 @@ netty_wrote_later() {
 # check_clients CLUSTER OPERATION: waits for Ready, and records which instances write within the limit.
 check_clients() {
   local missing client
-  until_true 600 is_ready "$1" || untrue "$1 is not Ready after the operation: $(status_of "$1" .conditions)"
+  until_true 600 is_ready "$1" || untrue "$1 is not Ready after the operation: $(field "rdc/$1" .status.conditions)"
   k exec "clients-$1" -- sh -c "echo '$2' >/tmp/next && mv /tmp/next /tmp/round"
   if until_true "$CLIENT_SECONDS" all_wrote "$1" "$2" || netty_wrote_later "$1" "$2"; then
     missing=
@@ -96,15 +95,15 @@ operation() {
   check_clients "$3" "$1"
 }
 
-first_primary() { status_of "$1" '.nodes[?(@.role=="Primary")].pod' | cut -d ' ' -f 1; }
-is_replica() { [ "$(status_of "$1" ".nodes[?(@.pod==\"$2\")].role")" = Replica ] || { sleep 1 && false; }; }
-has_restarted() { [ "$(k get pod "$1" -o 'jsonpath={.status.containerStatuses[0].restartCount}')" != "$2" ]; }
+first_primary() { primaries "$1" | cut -d ' ' -f 1; }
+has_become_replica() { is_replica "$1" "$2" || { sleep 1 && false; }; }
+has_restarted() { prints_other "$2" field "pod/$1" '.status.containerStatuses[0].restartCount'; }
 
 switch_over() {
   local pod
   pod=$(first_primary "$1")
   k annotate rdc "$1" --overwrite "redtier.io/failover=$pod/$(date +%s)" >/dev/null
-  until_true 90 is_replica "$1" "$pod" || untrue "$pod is still a primary"
+  until_true 90 has_become_replica "$1" "$pod" || untrue "$pod is still a primary"
 }
 
 # kill_primary CLUSTER: waits until the container has restarted, and records the pod.
@@ -119,7 +118,7 @@ kill_primary() {
 }
 
 await_failover() {
-  [ "$1" = one ] || until_true 360 is_replica "$1" "$(cat "$DEMO/killed-$1")" || untrue "$1 has not failed over"
+  [ "$1" = one ] || until_true 360 has_become_replica "$1" "$(cat "$DEMO/killed-$1")" || untrue "$1 has not failed over"
 }
 
 crash() { kill_primary "$1" && await_failover "$1"; }
@@ -141,13 +140,13 @@ crash_without_operator() {
 }
 
 redis_pods() { k get pods -l "redtier.io/cluster=$1,redtier.io/component=redis" -o 'jsonpath={range .items[*]}{.metadata.uid}{"\n"}{end}'; }
-are_replaced() { ! redis_pods "$1" | grep -qF "$2" || { sleep 2 && false; }; }
+are_replaced() { prints_none_of "$2" redis_pods "$1" || { sleep 2 && false; }; }
 
 roll() {
   local before
   before=$(redis_pods "$1")
   k patch rdc "$1" --type merge -p '{"spec": {"podTemplate": {"metadata": {"annotations": {"example.com/revision": "2"}}}}}' >/dev/null
-  until_true 600 are_replaced "$1" "$before" || untrue "the rolling update of $1 has not finished: $(status_of "$1" .conditions)"
+  until_true 600 are_replaced "$1" "$before" || untrue "the rolling update of $1 has not finished: $(field "rdc/$1" .status.conditions)"
 }
 
 reshard() { k patch rdc "$1" --type merge -p '{"spec": {"shards": 4}}' >/dev/null; }
