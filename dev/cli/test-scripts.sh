@@ -10,7 +10,7 @@ check_scripts() {
 
 start_script_checks() {
   ensure_tools
-  ensure_programs git:git shellcheck:shellcheck pyflakes3:pyflakes3 mypy:mypy
+  ensure_programs git:git shellcheck:shellcheck shfmt:shfmt pyflakes3:pyflakes3 mypy:mypy
   SCRIPT_CHECKS_LOG=$(mktemp)
   # At the lowest priority, they use the time in which tests wait.
   (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &
