@@ -125,7 +125,7 @@ def main(paths: list[str]) -> int:
     for path in paths:
         source = Path(path).read_bytes()
         tree = json.loads(subprocess.check_output(["shfmt", "-ln", "bash", "-tojson", "-filename", path], input=source))
-        for node, message in sorted(Script(source).findings(tree), key=lambda finding: finding[0]["Pos"]["Offset"]):
+        for node, message in sorted(Script(source).findings(tree), key=lambda finding: int(finding[0]["Pos"]["Offset"])):
             print(f"{path}:{node['Pos']['Line']}: {message}")
             status = 1
     return status
