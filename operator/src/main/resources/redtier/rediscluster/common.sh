@@ -104,10 +104,55 @@ named_by() {
   esac
 }
 
+# parse_sentinel_reply FIELD...: reads a reply to SENTINEL MASTER or SENTINEL REPLICAS, and prints one line for each Redis node: the
+# values of the fields, separated by slashes, with 0 for an absent one. An error reply results in one of these exit codes.
+sentinel_error=10 sentinel_denied=11
+parse_sentinel_reply() {
+  awk -v fields="$*" -v error="$sentinel_error" -v denied="$sentinel_denied" '
+    function print_node() {
+      if (!("ip" in of)) return
+      count = split(fields, names, " ")
+      for (i = 1; i <= count; i++) printf "%s%s", (of[names[i]] == "" ? "0" : of[names[i]]), (i < count ? "/" : "\n")
+      split("", of)
+    }
+    NR == 1 && /^(ERR|NOAUTH)/ { status = error }
+    NR == 1 && /^NOPERM/ { status = denied }
+    NR % 2 { key = $0; next }
+    key == "name" { print_node() }
+    { of[key] = $0 }
+    END { print_node(); exit status + 0 }'
+}
+
+# query_sentinel SENTINEL MASTER|REPLICAS FIELD...
+query_sentinel() {
+  cli "$1" 26379 SENTINEL "$2" "$primary_name" | { shift 2 && parse_sentinel_reply "$@"; }
+}
+
+# Sets $views to one word for each of the SENTINELS that answers, and $sentinel_count to the number of all SENTINELS.
+observe_sentinels() {
+  views=$(for sentinel in $SENTINELS; do
+    {
+      view=$(query_sentinel "$sentinel" MASTER config-epoch ip last-ok-ping-reply role-reported flags)
+      case $? in "$sentinel_error" | "$sentinel_denied") view=0/none/0/none/error ;; esac
+      [ -z "$view" ] || echo "$sentinel/$view"
+    } &
+  done; wait)
+  set -- $SENTINELS
+  sentinel_count=$#
+}
+
+# split_view WORD: sets what a sentinel knows of its primary. The silence is in seconds. An error reply has the flag "error".
+split_view() {
+  IFS=/
+  set -- $1
+  unset IFS
+  view_sentinel=$1 view_epoch=$2 view_primary=$3 view_silence=$(($4 / 1000)) view_role=$5 view_flags=$6
+}
+
 # Prints the highest configuration epoch of all SENTINELS, and the address of the primary in that epoch.
 latest_epoch() {
   for sentinel in $SENTINELS; do
-    cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | sed -n '/^config-epoch$/{n;p;}' | {
+    query_sentinel "$sentinel" MASTER config-epoch | {
       if read -r epoch && address=$(named_by "$sentinel") && [ -n "$address" ]; then echo "$epoch $address"; fi
     } &
   done | sort -n | tail -n 1

@@ -60,10 +60,10 @@ await_successor() {
 
 # A long pause makes the sentinels fail over on their own. The successor would lack the writes that this node accepts then.
 resume() {
-  case $(cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | tr '\n' ' ') in
+  case $(query_sentinel "$sentinel" MASTER ip flags) in
     *[so]_down,* | *failover_in_progress*) let_clients_go "$1; writes stay paused, because the sentinels are replacing this primary" ;;
-    *" ip $POD_IP "*) ;;
-    *" ip "*) let_clients_go "$1; writes stay paused, because the sentinels have replaced this primary" ;;
+    "$POD_IP"/*) ;;
+    ?*) let_clients_go "$1; writes stay paused, because the sentinels have replaced this primary" ;;
   esac
   log "stays the primary: $1"
   act "$POD_IP" 6379 CLIENT UNPAUSE > /dev/null
@@ -103,29 +103,15 @@ is_tilted() {
 # Whether the sentinel $1 knows a replica that it would promote, by its own rules. One that does not say, because its users are
 # those of an earlier version, is taken at its word when it is asked.
 knows_candidate() {
-  cli "$1" 26379 SENTINEL REPLICAS "$primary_name" | awk '
-    function judge() { if (fit["flags"] && fit["link"] && fit["priority"] && fit["info"] && fit["ping"]) found = 1 }
-    /^NOPERM/ { found = 1; exit }
-    NR % 2 { key = $0; next }
-    key == "name" { judge(); split("", fit) }
-    key == "flags" { fit["flags"] = $0 == "slave" }
-    key == "master-link-status" { fit["link"] = $0 == "ok" }
-    key == "slave-priority" { fit["priority"] = $0 > 0 }
-    key == "info-refresh" { fit["info"] = $0 < 30000 }
-    key == "last-ok-ping-reply" { fit["ping"] = $0 < 5000 }
-    END { judge(); exit !found }'
+  known=$(query_sentinel "$1" REPLICAS flags master-link-status slave-priority last-ok-ping-reply info-refresh) \
+    || [ $? != "$sentinel_denied" ] || return 0
+  echo "$known" | awk -F / '$1 == "slave" && $2 == "ok" && $3 > 0 && $4 < 5000 && $5 < 30000 { found = 1 } END { exit !found }'
 }
 
 # Whether the sentinel $1 could promote a replica whose link is down, such as a former primary that has not copied this node yet.
 knows_unsynchronized() {
-  cli "$1" 26379 SENTINEL REPLICAS "$primary_name" | awk '
-    function judge() {
-      if (of["flags"] == "slave" && of["master-link-status"] != "ok" && of["slave-priority"] > 0 && of["last-ok-ping-reply"] < 5000) found = 1
-    }
-    NR % 2 { key = $0; next }
-    key == "name" { judge() }
-    { of[key] = $0 }
-    END { judge(); exit !found }'
+  query_sentinel "$1" REPLICAS flags master-link-status slave-priority last-ok-ping-reply \
+    | awk -F / '$1 == "slave" && $2 != "ok" && $3 > 0 && $4 < 5000 { found = 1 } END { exit !found }'
 }
 
 # A busy one may need a moment to answer.
@@ -199,8 +185,8 @@ while has_time "$all_seconds"; do
   if [ -z "$primary" ]; then
     case $(replication | progress 0) in "0 "*) let_clients_go "neither replicas nor sentinels are left" ;; esac
   fi
-  case $(cli "$sentinel" 26379 SENTINEL MASTER "$primary_name" | tr '\n' ' ') in
-    *" failover-state wait_start "* | *" failover-state select_slave "* | *" failover-state send_slaveof_noone "*)
+  case $(query_sentinel "$sentinel" MASTER ip flags failover-state) in
+    */wait_start | */select_slave | */send_slaveof_noone)
       if is_tilted "$sentinel"; then
         # It would go on when nobody expects it any more.
         case $(act "$sentinel" 26379 SENTINEL RESET "$primary_name") in
@@ -209,7 +195,7 @@ while has_time "$all_seconds"; do
       fi
       ;;
     *failover_in_progress*) ;;
-    *" ip $POD_IP "*)
+    "$POD_IP"/*)
       # For a second: an order that was not answered may be read late.
       idle=$((idle + 1))
       if [ "$idle" -ge 5 ]; then resume "$sentinel has given it up"; fi
