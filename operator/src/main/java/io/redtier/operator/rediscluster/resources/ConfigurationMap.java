@@ -52,6 +52,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "aof-holes.sh",
             "snapshot.sh",
             "stale-data.sh",
+            "stale-data-rules.sh",
             "placeholders.sh",
             "verify-backup.sh",
             "start-redis.sh",
@@ -62,6 +63,7 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
             "hand-over-sentinel.sh",
             "start-fence.sh",
             "fence.sh",
+            "fence-rules.sh",
             "connection.sh",
             "reserved-connection.sh",
             "probe.sh");
