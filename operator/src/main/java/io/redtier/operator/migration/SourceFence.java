@@ -2,6 +2,7 @@ package io.redtier.operator.migration;
 
 import io.redtier.crds.conditions.MigrationConditions.Promoted;
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.runtime.protocol.InfoReply;
 import java.util.Optional;
@@ -10,8 +11,7 @@ import java.util.Optional;
  * Stops writes on a node of the source by requiring more replicas than it can have. Unlike CLIENT PAUSE, this does not
  * expire, and the node rejects writes instead of running them later.
  *
- * <p>The value of {@code min-replicas-to-write} is {@code 1OOOOOOPPP}. {@code OOOOOO} identifies the RedisCluster, and
- * {@code PPP} is the previous value, plus 500 if {@code min-replicas-max-lag} was 0. So any operator process can lift the
+ * <p>The {@linkplain MinReplicas value} holds the owner and the previous settings. So any operator process can lift the
  * fence without a record, and no RedisCluster lifts the fence of another. Immutable.
  */
 record SourceFence(int owner) {
@@ -21,13 +21,8 @@ record SourceFence(int owner) {
     /** With the value 0, Redis ignores {@link #REPLICAS}. */
     private static final String MAX_LAG = RedisConf.REPLICAS_MAX_LAG;
 
-    private static final long BASE = RedisConf.SOURCE_FENCE;
-    private static final int OWNERS = 1_000_000;
-    private static final int PER_OWNER = 1000;
-    private static final int LAG_WAS_ZERO = 500;
-
     static SourceFence of(String clusterUid) {
-        return new SourceFence(Math.floorMod(clusterUid.hashCode(), OWNERS));
+        return new SourceFence(MinReplicas.owner(clusterUid));
     }
 
     /** Returns whether the node can be fenced. The server checks the permission before it rejects an unknown setting. */
@@ -60,8 +55,8 @@ record SourceFence(int owner) {
     /** Returns whether the node has a fence of any origin, or nothing if the node does not show its settings. */
     static Optional<Boolean> isFenced(Node node) {
         return node.setting(REPLICAS)
-                .map(replicas ->
-                        replicas >= LAG_WAS_ZERO && node.setting(MAX_LAG).orElse(0L) > 0);
+                .map(replicas -> MinReplicas.of(replicas).isUnattainable()
+                        && node.setting(MAX_LAG).orElse(0L) > 0);
     }
 
     boolean isOn(Node node) {
@@ -70,19 +65,19 @@ record SourceFence(int owner) {
 
     /** Fences the node. The fence of another RedisCluster is not used, because its owner may lift it at any time. */
     void raise(Node node) throws Obstacle {
-        long replicas = read(node, REPLICAS);
-        boolean lagIsZero = read(node, MAX_LAG) == 0;
-        if (!isOwn(replicas)) {
-            if (replicas >= LAG_WAS_ZERO) {
-                throw new Obstacle(
-                        Promoted.ALREADY_FENCED,
-                        node.name() + " was fenced by someone else (" + REPLICAS + " " + replicas
-                                + "); lift that fence, or set spec.source.promote: WritesStopped");
-            }
-            set(node, REPLICAS, BASE + (long) owner * PER_OWNER + replicas + (lagIsZero ? LAG_WAS_ZERO : 0));
+        MinReplicas present = new MinReplicas(read(node, REPLICAS), read(node, MAX_LAG));
+        if (present.isUnattainable() && !present.isMigrationFenceOf(owner)) {
+            throw new Obstacle(
+                    Promoted.ALREADY_FENCED,
+                    node.name() + " was fenced by someone else (" + REPLICAS + " " + present.toWrite()
+                            + "); lift that fence, or set spec.source.promote: WritesStopped");
         }
-        if (lagIsZero) {
-            set(node, MAX_LAG, 10);
+        MinReplicas fence = present.withMigrationFence(owner);
+        if (fence.toWrite() != present.toWrite()) {
+            set(node, REPLICAS, fence.toWrite());
+        }
+        if (fence.maxLag() != present.maxLag()) {
+            set(node, MAX_LAG, fence.maxLag());
         }
     }
 
@@ -90,10 +85,11 @@ record SourceFence(int owner) {
     void lift(Node node) {
         Optional<Long> value = node.setting(REPLICAS).filter(this::isOwn);
         if (value.isPresent()) {
-            if (value.get() % PER_OWNER >= LAG_WAS_ZERO) {
+            MinReplicas previous = MinReplicas.of(value.get()).lifted();
+            if (previous.maxLag() == 0) {
                 set(node, MAX_LAG, 0);
             }
-            set(node, REPLICAS, value.get() % LAG_WAS_ZERO);
+            set(node, REPLICAS, previous.toWrite());
         }
     }
 
@@ -105,7 +101,7 @@ record SourceFence(int owner) {
     }
 
     private boolean isOwn(long value) {
-        return value >= BASE && (value - BASE) / PER_OWNER == owner;
+        return MinReplicas.of(value).isMigrationFenceOf(owner);
     }
 
     private static long read(Node node, String directive) throws Obstacle {

@@ -1,5 +1,6 @@
 package io.redtier.operator.migration.audit;
 
+import io.redtier.operator.rediscluster.config.MinReplicas;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -72,12 +73,6 @@ public record ServerSettings(Map<String, String> values) {
     /** The values come from a foreign server, and end up in messages. */
     private static final Pattern VALUE = Pattern.compile("[\\w $%-]{0,160}");
 
-    /** From this value on, {@code min-replicas-to-write} is a fence. */
-    private static final long FENCE = 500;
-
-    /** From this value on, the last three digits of a fence encode the previous settings. */
-    private static final long ENCODED_FENCE = 900_000_000;
-
     public ServerSettings {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -100,10 +95,11 @@ public record ServerSettings(Map<String, String> values) {
                 .removeIf(entry -> !NAMES.contains(entry.getKey())
                         || !VALUE.matcher(entry.getValue()).matches());
         values.computeIfPresent(OUTPUT_LIMITS, (name, limits) -> limits.replaceAll(" (slave|replica)( \\d+){3}", ""));
-        long replicas = toNumber(values.get(MIN_REPLICAS));
-        if (replicas >= FENCE) {
-            values.put(MIN_REPLICAS, String.valueOf(replicas >= ENCODED_FENCE ? replicas % FENCE : 0));
-            if (replicas >= ENCODED_FENCE && replicas % (2 * FENCE) >= FENCE) {
+        MinReplicas present = MinReplicas.of(values);
+        if (present.isUnattainable()) {
+            MinReplicas previous = present.lifted();
+            values.put(MIN_REPLICAS, String.valueOf(previous.toWrite()));
+            if (previous.maxLag() == 0) {
                 values.put(MAX_LAG, "0");
             }
         }

@@ -48,9 +48,6 @@ public final class RedisConf {
 
     public static final String REPLICAS_MAX_LAG = "min-replicas-max-lag";
 
-    /** From this value on, {@link #REPLICAS_TO_WRITE} is the fence of a cut-over to another RedisCluster. */
-    public static final long SOURCE_FENCE = 1_000_000_000;
-
     /** The directives that {@code spec.config} may override, and whose value differs from the server's default otherwise. */
     static final Map<String, String> OWN_DEFAULTS = Map.of("repl-diskless-sync-delay", "0");
 
@@ -58,10 +55,7 @@ public final class RedisConf {
 
     /** Returns the directives that must not be reset on a node with these values, because they fence it as a source. */
     public static Set<String> ofSourceFence(Map<String, String> current) {
-        String replicas = current.getOrDefault(REPLICAS_TO_WRITE, "");
-        return replicas.matches("\\d{1,10}") && Long.parseLong(replicas) >= SOURCE_FENCE
-                ? Set.of(REPLICAS_TO_WRITE, REPLICAS_MAX_LAG)
-                : Set.of();
+        return MinReplicas.of(current).isMigrationFence() ? Set.of(REPLICAS_TO_WRITE, REPLICAS_MAX_LAG) : Set.of();
     }
 
     /** The text of {@code redis.conf}: what the operator sets itself, and {@code live}, see {@link #live}. */

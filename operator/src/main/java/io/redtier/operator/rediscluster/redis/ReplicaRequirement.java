@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.config.MinReplicas;
+import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import java.util.Optional;
@@ -11,13 +13,10 @@ import redis.clients.jedis.Response;
 /** Detects a primary that answers writes with NOREPLICAS. PING succeeds on such a primary, so it stays ready. */
 final class ReplicaRequirement {
 
-    private static final String DIRECTIVE = "min-replicas-to-write";
+    private static final String DIRECTIVE = RedisConf.REPLICAS_TO_WRITE;
 
     /** INFO has this field only while the requirement is in effect, and does not report the required number. */
     private static final String GOOD_REPLICAS = "min_slaves_good_slaves";
-
-    /** The first of the thousand values with which fence.sh makes an isolated primary reject writes. */
-    private static final long FENCE = 900_000_000;
 
     private ReplicaRequirement() {}
 
@@ -30,10 +29,10 @@ final class ReplicaRequirement {
         }
         Response<Object> reply = pipeline.sendCommand(Command.CONFIG, "GET", DIRECTIVE);
         pipeline.sync();
-        long required =
-                Long.parseLong(ObservedNodeConfig.directives(reply.get()).getOrDefault(DIRECTIVE, "0"));
+        MinReplicas settings = MinReplicas.of(ObservedNodeConfig.directives(reply.get()));
+        long required = settings.toWrite();
         long good = info.number(GOOD_REPLICAS);
-        if (required >= FENCE && required < FENCE + 1000) {
+        if (settings.isIsolationFence()) {
             return Optional.of(new NodeIssue(
                     Degraded.TOO_FEW_REPLICAS,
                     "rejects writes (NOREPLICAS) because it was isolated from its replicas and from most sentinels, which"

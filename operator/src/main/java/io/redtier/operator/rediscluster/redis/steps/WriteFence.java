@@ -1,9 +1,9 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
-import java.util.Map;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
@@ -19,12 +19,12 @@ final class WriteFence {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private final String demandedBefore;
+    private final MinReplicas before;
     private long pausedAt;
 
     /** @param primary a connection to it, as all parameters of that name */
     WriteFence(Jedis primary) {
-        this.demandedBefore = primary.configGet(RedisConf.REPLICAS_TO_WRITE).get(RedisConf.REPLICAS_TO_WRITE);
+        this.before = read(primary);
     }
 
     void pause(Jedis primary) {
@@ -43,24 +43,30 @@ final class WriteFence {
         long connected = InfoReply.parse(primary.info("replication")).replicas().stream()
                 .filter(InfoReply.Replica::online)
                 .count();
-        primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(connected));
+        primary.configSet(
+                RedisConf.REPLICAS_TO_WRITE,
+                String.valueOf(before.withSwitchoverFence(connected).toWrite()));
     }
 
     /** Raises {@code min-replicas-to-write} until the configuration sync resets it. A higher value stays. */
     static void requireReplicas(Jedis primary, int replicas) {
-        Map<String, String> present = primary.configGet(RedisConf.REPLICAS_TO_WRITE, RedisConf.REPLICAS_MAX_LAG);
-        if (Long.parseLong(present.get(RedisConf.REPLICAS_TO_WRITE)) < replicas) {
-            primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(replicas));
+        MinReplicas present = read(primary);
+        MinReplicas fence = present.withUnconfirmedFence(replicas);
+        if (fence.toWrite() != present.toWrite()) {
+            primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(fence.toWrite()));
         }
-        // A lag of 0 turns the requirement off.
-        if (present.get(RedisConf.REPLICAS_MAX_LAG).equals("0")) {
-            primary.configSet(RedisConf.REPLICAS_MAX_LAG, "10");
+        if (fence.maxLag() != present.maxLag()) {
+            primary.configSet(RedisConf.REPLICAS_MAX_LAG, String.valueOf(fence.maxLag()));
         }
+    }
+
+    private static MinReplicas read(Jedis primary) {
+        return MinReplicas.of(primary.configGet(RedisConf.REPLICAS_TO_WRITE, RedisConf.REPLICAS_MAX_LAG));
     }
 
     /** Everything is as it was. */
     void open(Jedis primary) {
-        primary.configSet(RedisConf.REPLICAS_TO_WRITE, demandedBefore);
+        primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(before.toWrite()));
         primary.clientUnpause();
     }
 }
