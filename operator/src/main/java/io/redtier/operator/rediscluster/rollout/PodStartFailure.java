@@ -80,6 +80,10 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
             return Optional.empty();
         }
         String reason = waiting.getReason();
+        Optional<String> missingShell = MissingShell.of(container);
+        if (missingShell.isPresent()) {
+            return Optional.of(new PodStartFailure(reason, missingShell.get(), true));
+        }
         if (reason.equals(CRASHES)) {
             boolean again = Optional.ofNullable(container.getRestartCount()).orElse(0) >= RESTARTS;
             return Optional.of(new PodStartFailure(reason, lastEnd(container), again));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,31 @@ class PodStartFailureTest {
                                 + ">>> 'io-threads many'\\nargument couldn't be parsed into an integer\\n")))
                 .hasValueSatisfying(failure -> assertThat(failure.message())
                         .endsWith(" and logged: 'io-threads many': argument couldn't be parsed into an integer"));
+    }
+
+    @Test
+    void anImageWithoutAShellIsNamedWithTheRemedy() {
+        String status = "containerStatuses: [{name: %s, image: 'distroless:8', %s}]";
+        String runc = "'unable to start container process: exec: \"/bin/sh\": stat /bin/sh: no such file or directory'";
+        String crun = "'executable file `/bin/sh` not found in $PATH: No such file or directory'";
+        String backOff =
+                "state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 128, message: %s}}";
+        for (String state : List.of(
+                "state: {waiting: {reason: RunContainerError, message: " + runc + "}}",
+                "state: {waiting: {reason: CreateContainerError, message: " + crun + "}}",
+                backOff.formatted(runc))) {
+            for (String container : List.of("redis", "sentinel")) {
+                PodStartFailure failure = of(status.formatted(container, state)).orElseThrow();
+                assertThat(failure.message()).contains("the image distroless:8 has no shell", "Use an image with");
+                assertThat(failure.lasting()).isTrue();
+            }
+            assertThat(of(status.formatted("exporter", state)).orElseThrow().message())
+                    .doesNotContain("no shell");
+        }
+        assertThat(of(status.formatted("redis", backOff.formatted("'/bin/sh: redis-server: not found'")))
+                        .orElseThrow()
+                        .message())
+                .doesNotContain("no shell");
     }
 
     @Test
