@@ -50,16 +50,21 @@ reply() {
   user=$1 host=$2 port=$3
   shift 3
   find_options "$host" "$port"
-  if [ -s "$users/$user" ]; then
-    read_line "$users/$user"
-    REDISCLI_AUTH=$line timeout "${reply_seconds:-2}" redis-cli $options --user "redtier-$user" --no-auth-warning \
-      -h "$host" -p "$port" "$@" || true
-  elif [ -z "$password" ]; then # redis-cli would send an empty password, and print the error before the reply
-    timeout "${reply_seconds:-2}" redis-cli $options -h "$host" -p "$port" "$@" || true
-  else
-    REDISCLI_AUTH=$password timeout "${reply_seconds:-2}" redis-cli $options ${administrator:+--user "$administrator"} \
-      --no-auth-warning -h "$host" -p "$port" "$@" || true
-  fi
+  set -- -h "$host" -p "$port" "$@"
+  # BusyBox's timeout lets the signal kill the shell's own child, and the shell reports that. Its report is no reply of Redis.
+  {
+    (
+      if [ -s "$users/$user" ]; then
+        read_line "$users/$user"
+        export REDISCLI_AUTH="$line"
+        set -- --user "redtier-$user" --no-auth-warning "$@"
+      elif [ -n "$password" ]; then # redis-cli would send an empty password, and print the error before the reply
+        export REDISCLI_AUTH="$password"
+        set -- ${administrator:+--user "$administrator"} --no-auth-warning "$@"
+      fi
+      exec timeout "${reply_seconds:-2}" redis-cli $options "$@" 2>&3 3>&-
+    ) || true
+  } 3>&2 2>/dev/null
 }
 
 # call USER HOST PORT COMMAND...: the answer alone.

@@ -5,13 +5,20 @@
 #  - incomplete-after-sync: the snapshot of the sync is the newest complete file;
 #  - incomplete-outdated: the files are of an unknown age.
 # A marker, like Redis's own temporary file, counts only until Redis writes to the append-only file again.
-# shellcheck disable=SC3013 # dash and BusyBox support -nt
 
 manifest="$aof/appendonly.aof.manifest"
 # Holds the writes since the start of the first rewrite. It cannot be replayed, because a failed rewrite leaves a gap before it.
 pending_writes="$aof/temp-appendonly.aof.incr"
 # Exists if Redis was a primary meanwhile, so that no other Redis node may have those writes.
 pending_as_primary="$data/incomplete-as-primary"
+
+# is_newer FILE OTHER: like -nt, which in BusyBox compares only whole seconds. Starts a program only if -nt finds no difference.
+# shellcheck disable=SC3012,SC3013 # dash and BusyBox support both operators
+is_newer() {
+  [ ! "$1" -nt "$2" ] || return 0
+  [ -e "$1" ] && [ -e "$2" ] && [ ! "$2" -nt "$1" ] && modified=$(TZ=UTC0 stat -L -c '<%y>' "$1" "$2") || return 1
+  [ "${modified%%>*}>" \> "<${modified##*<}" ]
+}
 
 # list_aof TYPES: sets $parts to the names of the base file (b) and the incremental files (i) that are not empty.
 list_aof() {
@@ -27,7 +34,7 @@ is_after_aof() {
   [ -e "$1" ] || return 1
   list_aof bi
   for part in $parts; do
-    if [ "$aof/$part" -nt "$1" ]; then return 1; fi
+    if is_newer "$aof/$part" "$1"; then return 1; fi
   done
 }
 

@@ -90,8 +90,8 @@ if [ "$1" = live ]; then
 fi
 
 # Redis reads a renewed certificate when it is told to. The one that it still presents may have expired, and this is the pod's own
-# address, so it is not verified.
-if [ "$2" = redis ] && [ "$tls/tls.crt" -nt "$run/certificate" ]; then
+# address, so it is not verified. Equal times count as a renewal, because BusyBox compares only whole seconds.
+if [ "$2" = redis ] && [ -e "$tls/tls.crt" ] && [ ! "$run/certificate" -nt "$tls/tls.crt" ]; then
   answer=$(admin --insecure CONFIG SET tls-cert-file "$tls/tls.crt" tls-key-file "$tls/tls.key" tls-ca-cert-file "$tls/ca.crt")
   [ "$answer" != OK ] || : >"$run/certificate"
 fi

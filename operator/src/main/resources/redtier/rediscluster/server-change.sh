@@ -26,7 +26,7 @@ find_writer() {
   read_line "$aof_in_use"
   writer=$line
   [ -z "$writer" ] || return 0
-  writer=$(head -c 200 "$(first_file)" 2>/dev/null | tr -c '[:print:]' '\n' | grep -E -A 1 '^(redis|valkey)-ver$' | tail -n 2 | xargs \
+  writer=$(head -c 200 "$(first_file)" 2>/dev/null | LC_ALL=C tr -c ' -~' '\n' | grep -E -A 1 '^(redis|valkey)-ver$' | tail -n 2 | xargs \
     | sed 's/^redis-ver/Redis/; s/^valkey-ver/Valkey/')
 }
 

@@ -46,7 +46,7 @@ while [ "$shard" -lt "$SHARDS" ]; do
     fi
     sleep 0.2
   done
-  keys=$(ask INFO keyspace | tr -d '\r' | sed -n 's/^db[0-9]*:keys=\([0-9]*\),.*/\1/p' | awk '{ sum += $1 } END { printf "%d", sum }')
+  keys=$(ask INFO keyspace | tr -d '\r' | sed -n 's/^db[0-9]*:keys=\([0-9]*\),.*/\1/p' | awk '{ sum += $1 } END { printf "%.0f", sum }')
   log "shard $shard was loaded: $keys keys"
   ask SHUTDOWN NOSAVE
   wait "$server" || true

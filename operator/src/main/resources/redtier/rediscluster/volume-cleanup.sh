@@ -1,6 +1,5 @@
 # Deletes the files that Redis leaves behind, so that a volume of three times maxmemory is enough; sourced by volume.sh, POSIX sh.
 # The readiness probe calls these functions, so they start a program only if there is a file to delete.
-# shellcheck disable=SC3013 # dash and BusyBox support -nt
 
 # Deletes the partial snapshots and rewrites, before Redis starts. Redis itself deletes those of its child processes.
 remove_partial_files() {
@@ -19,10 +18,10 @@ remove_abandoned_files() {
 # Deletes the snapshot of a full sync once the append-only file has a newer base. Other snapshots have no replication ID, or stay
 # at least until the next rewrite.
 remove_sync_snapshot() {
-  [ -s "$snapshot" ] && [ ! "$run/snapshot-kept" -nt "$snapshot" ] || return 0
+  [ -s "$snapshot" ] && ! is_newer "$run/snapshot-kept" "$snapshot" || return 0
   list_aof b
-  [ -n "$parts" ] && [ "$aof/${parts##* }" -nt "$snapshot" ] && wants_aof || return 0
-  if head -c 256 "$snapshot" | tr -c '[:print:]' '\n' | grep -q '^repl-id'; then rm -f "$snapshot"; else touch "$run/snapshot-kept"; fi
+  [ -n "$parts" ] && is_newer "$aof/${parts##* }" "$snapshot" && wants_aof || return 0
+  if head -c 256 "$snapshot" | LC_ALL=C tr -c ' -~' '\n' | grep -q '^repl-id'; then rm -f "$snapshot"; else touch "$run/snapshot-kept"; fi
 }
 
 # Whether the volume has no room for another file of the snapshot's size, with a margin for the writes meanwhile.
@@ -40,7 +39,7 @@ make_room_for_rewrite() {
   list_aof bi
   # The rewrite may finish at any moment, and its files are newer than the snapshot.
   for part in $parts; do
-    if [ "$snapshot" -nt "$aof/$part" ]; then rm -f "$aof/$part"; fi
+    if is_newer "$snapshot" "$aof/$part"; then rm -f "$aof/$part"; fi
   done
 }
 

@@ -83,7 +83,7 @@ refuse_the_unreadable() {
   ln -sf "$(command -v redis-server)" "$reader"
   case $("$reader" "$run/head" 2>&1) in
     *"format version"* | *"rong signature"*)
-      writer=$(head -c 200 "$file" | tr -c '[:print:]' '\n' | grep -E -A 1 '^(redis|valkey)-ver$' | xargs | sed 's/-ver//')
+      writer=$(head -c 200 "$file" | LC_ALL=C tr -c ' -~' '\n' | grep -E -A 1 '^(redis|valkey)-ver$' | xargs | sed 's/-ver//')
       reject_files "the data on this volume was written by ${writer:-a later version}, which this version" \
         "($(redis-server --version | sed 's/.* v=\([^ ]*\).*/\1/')) can't read. Nothing was changed; write that version or a" \
         "later one as version, or its image, in the RedisCluster $CLUSTER_NAME"
