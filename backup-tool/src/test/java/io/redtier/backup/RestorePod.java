@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.testredis.ImageTools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ final class RestorePod {
     String inspect(String mode, String path) throws Exception {
         CompletableFuture<Integer> status = start("inspect-backup", mode, path, Long.MAX_VALUE);
         ProcessBuilder builder = new ProcessBuilder(
-                        "sh", SCRIPTS.resolve("check-rdb.sh").toString())
+                        ImageTools.selected().shell(),
+                        SCRIPTS.resolve("check-rdb.sh").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(pod.resolve("check.log").toFile());
         builder.environment().putAll(environment);
@@ -58,6 +60,8 @@ final class RestorePod {
                         "cluster",
                         "POD_UID",
                         "pod"));
+        builder.environment()
+                .compute("PATH", (name, path) -> ImageTools.selected().path(path));
         Process script = builder.start();
         try {
             return result(status);

@@ -10,6 +10,7 @@ import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.users.UserPlan;
 import io.redtier.operator.rediscluster.users.UserPlans;
+import io.redtier.testredis.ImageTools;
 import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +46,7 @@ public final class LocalPods implements AutoCloseable {
 
     private final Path directory;
     private final RedisCluster cluster;
+    private final ImageTools tools = ImageTools.selected();
     private String path;
     private final AtomicInteger lastHost = new AtomicInteger();
     private final String network = System.getProperty(
@@ -71,7 +73,7 @@ public final class LocalPods implements AutoCloseable {
                         cluster, ClusterSpec.dataPods(cluster), NodeConfig.initial(cluster))
                 .getData()
                 .entrySet()) {
-            Files.writeString(config.resolve(file.getKey()), file.getValue());
+            Files.writeString(config.resolve(file.getKey()), file.getValue().replace("/bin/sh", tools.shell()));
         }
         if (ClusterSpec.hasPassword(cluster)) {
             writeSecrets();
@@ -127,14 +129,15 @@ public final class LocalPods implements AutoCloseable {
                 : ClusterSpec.isSharded(cluster) ? "start-cluster.sh" : "start-redis.sh";
         // Without the signal, a write beyond limitFileSize returns an error.
         ProcessBuilder builder = new ProcessBuilder(
-                        "/bin/sh",
+                        tools.shell(),
                         "-c",
-                        "trap '' XFSZ; exec /bin/sh \"$0\"",
+                        "trap '' XFSZ; exec \"$0\" \"$1\"",
+                        tools.shell(),
                         directory.resolve("config/" + script).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment(name, uid, ip));
-        builder.environment().put("PATH", path);
+        builder.environment().put("PATH", tools.path(path));
         builder.environment().put("REDTIER_MODULES", modules.toString());
         builder.environment()
                 .put(
@@ -192,7 +195,7 @@ public final class LocalPods implements AutoCloseable {
 
     private int run(String name, Map<String, String> more, String script, String... arguments) {
         List<String> command = new ArrayList<>(
-                List.of("/bin/sh", directory.resolve("config/" + script).toString()));
+                List.of(tools.shell(), directory.resolve("config/" + script).toString()));
         command.addAll(List.of(arguments));
         try {
             ProcessBuilder builder = new ProcessBuilder(command)
@@ -200,7 +203,7 @@ public final class LocalPods implements AutoCloseable {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             directory.resolve(name + ".log").toFile()));
             builder.environment().putAll(environment(name, pods.get(name).uid(), ip(name)));
-            builder.environment().put("PATH", path);
+            builder.environment().put("PATH", tools.path(path));
             builder.environment().put("REDTIER_TRUST_SECONDS", "0"); // a test asks for what is true now
             if (script.equals("probe.sh") && frozen.isEmpty()) {
                 // The kubelet repeats a probe that an overloaded machine has delayed, but a test probes once.

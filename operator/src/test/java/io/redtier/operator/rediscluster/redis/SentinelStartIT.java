@@ -13,6 +13,8 @@ import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.redis.steps.StalePlanException;
 import io.redtier.operator.rediscluster.redis.steps.StepExecutor;
+import io.redtier.operator.rediscluster.scripts.Shell;
+import io.redtier.testredis.ImageTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +90,33 @@ class SentinelStartIT {
             pods.restartContainer(POD);
 
             assertThat(observe(pods).restoresDownAfter()).isFalse();
+        }
+    }
+
+    @Test
+    void theScriptsTellASentinelsViewFromAnErrorAndFromSilence() throws IOException {
+        try (LocalPods pods = new LocalPods(directory, cluster)) {
+            pods.start(POD);
+            assertThat(observe(pods).watch()).isEmpty();
+            Shell shell = new Shell(ImageTools.selected(), directory);
+            String ip = pods.ip(POD);
+            String primary = pods.freeAddress();
+            String observe = "SENTINELS=" + ip + "; observe_sentinels; echo \"$sentinel_count $views\"";
+            String patiently = "reply_seconds=20; ";
+            String error = "1 " + ip + "/0/none/0/none/error";
+            assertThat(shell.run(patiently + observe)).as("no primary").isEqualTo(error);
+
+            assertThat(shell.run(
+                            patiently + "call default " + ip + " 26379 SENTINEL MONITOR shop " + primary + " 6379 2"))
+                    .isEqualTo("OK");
+            assertThat(shell.run(patiently + observe))
+                    .matches("1 " + ip + "/0/" + primary + "/\\d+/master/(s_down,)?master(,disconnected)?");
+
+            Files.writeString(directory.resolve("users/probe"), "outdated");
+            assertThat(shell.run(patiently + observe)).as("a wrong password").isEqualTo(error);
+
+            pods.signal(POD, "STOP");
+            assertThat(shell.run("reply_seconds=1; " + observe)).isEqualTo("1");
         }
     }
 

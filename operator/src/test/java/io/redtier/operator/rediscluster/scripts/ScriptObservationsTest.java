@@ -1,0 +1,131 @@
+package io.redtier.operator.rediscluster.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.testredis.ImageTools;
+import io.redtier.testredis.NeedsLinux;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** How the pod scripts read replies and files, with each kind of shell and tools. */
+@NeedsLinux
+class ScriptObservationsTest {
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void theSentinelParserSeparatesNodesAndRecognizesErrors(ImageTools tools) {
+        String printed = new Shell(tools, directory).run("""
+                parse() { printf '%s\\n' "$@" | parse_sentinel_reply ip flags failover-state; echo "exit $?"; }
+                parse name ip ip fd00::1 runid '' flags s_down,master failover-state wait_start name ERR ip 10.0.0.2 flags slave
+                parse ''
+                parse 'ERR No such master with that name' ''
+                parse 'NOAUTH Authentication required.' ''
+                parse 'NOPERM this user has no permissions' ''
+                """);
+
+        assertThat(printed.lines())
+                .containsExactly(
+                        "fd00::1/s_down,master/wait_start",
+                        "10.0.0.2/slave/0",
+                        "exit 0",
+                        "exit 0",
+                        "exit 10",
+                        "exit 10",
+                        "exit 11");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            role:master connected_slaves:0                                      | alone primary no
+            role:master slave0:ip=10.0.0.2,port=6379,state=online,offset=7,lag=1  | replicated primary yes
+            role:master slave0:ip=10.0.0.2,port=6379,state=online,offset=7,lag=2  | alone primary yes
+            role:master slave0:ip=10.0.0.2,port=6379,state=online,offset=7,lag=3  | alone primary yes
+            role:master slave0:ip=10.0.0.2,port=6379,state=online,offset=7,lag=4  | alone primary no
+            role:master slave0:ip=10.0.0.2,port=6379,state=online,offset=7,lag=10 | alone primary no
+            role:master slave0:ip=10.0.0.2,port=0,state=online,offset=7,lag=0     | alone primary no
+            role:master slave0:ip=10.0.0.2,port=6379,state=wait_bgsave,offset=0,lag=0 | alone primary no
+            role:slave master_last_io_seconds_ago:3 slave_priority:100          | replica replica yes 100
+            role:slave master_last_io_seconds_ago:4 slave_priority:0            | replica replica no 0
+            role:slave master_last_io_seconds_ago:30                            | replica replica no
+            role:slave master_last_io_seconds_ago:-1                            | replica replica no
+            """)
+    void aLinkCountsOnlyWhileItCarriesData(String lines, String expected) throws IOException {
+        Files.writeString(
+                directory.resolve("info"), (lines + " master_replid:a1 master_repl_offset:7 ").replace(" ", "\r\n"));
+        for (ImageTools tools : ImageTools.values()) {
+            assertThat(new Shell(tools, directory).run("""
+                    . "$config/fence-rules.sh"
+                    . "$config/stale-data-rules.sh"
+                    read_situation <info && read_state <info && echo "$history $offset $situation $reported $connected $priority"
+                    """)).isEqualTo("a1 7 " + expected);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAnActiveOperatorCountsAsReached(ImageTools tools) {
+        String printed = new Shell(tools, directory).run("""
+                . "$config/fence-rules.sh"
+                for client in redtier-operator/7 redtier-operator/8 redtier-operator/10 redtier-operator-paused/0 app/0; do
+                  if echo "id=3 name=${client%/*} age=60 idle=${client#*/} flags=N" | lists_operator; then echo "$client"; fi
+                done
+                """);
+
+        assertThat(printed).isEqualTo("redtier-operator/7");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void filesOfTheSameSecondAreOrdered(ImageTools tools) throws IOException {
+        Files.createDirectory(directory.resolve("appendonlydir"));
+        write("appendonlydir/appendonly.aof.manifest", "file base seq 1 type b\n", 0);
+        write("appendonlydir/base", "data", 500);
+        write("earlier", "", 90);
+        write("simultaneous", "", 500);
+        write("later", "", 900);
+
+        String printed = new Shell(tools, directory).run("""
+                . "$config/volume.sh"
+                for marker in earlier simultaneous later absent; do if is_after_aof $marker; then echo $marker; fi; done
+                """);
+
+        assertThat(printed.lines()).containsExactly("simultaneous", "later");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theHeaderOfASnapshotNamesItsServer(ImageTools tools) throws IOException {
+        write("dump.rdb", "REDIS0010\372\011redis-ver\0067.0.15\372\012redis-bits\300", 0);
+
+        assertThat(new Shell(tools, directory).run("""
+                . "$config/volume.sh"
+                . "$config/server-change.sh"
+                find_writer
+                echo "$writer"
+                """)).isEqualTo("Redis 7.0.15");
+    }
+
+    @Test
+    void theManualListsTheToolsThatTheTestsProvide() {
+        assertThat(Path.of("../docs/versions.md"))
+                .content(StandardCharsets.UTF_8)
+                .contains(ImageTools.REQUIRED.stream().collect(Collectors.joining("`, `", "`", "`")));
+    }
+
+    private void write(String name, String bytes, int millis) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), bytes, StandardCharsets.ISO_8859_1);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(1_700_000_000_000L + millis));
+    }
+}
