@@ -7,6 +7,7 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.scripts.Decisions;
 import io.redtier.operator.rediscluster.sentinel.accidents.Pod.Machine;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -84,6 +85,11 @@ final class Accidents {
             pod.delete();
             awaitHealthy();
         }
+    }
+
+    /** Returns what the models of the pod scripts have decided. */
+    Decisions decisions() {
+        return tier.decisions;
     }
 
     private void useLargeData() {

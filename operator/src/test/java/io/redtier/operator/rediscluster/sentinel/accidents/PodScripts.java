@@ -1,131 +1,118 @@
 package io.redtier.operator.rediscluster.sentinel.accidents;
 
-import java.util.Comparator;
+import io.redtier.operator.rediscluster.config.MinReplicas;
+import io.redtier.operator.rediscluster.scripts.FenceModel;
+import io.redtier.operator.rediscluster.scripts.FenceModel.Directives;
+import io.redtier.operator.rediscluster.scripts.FenceModel.Situation;
+import io.redtier.operator.rediscluster.scripts.Sentinels;
+import io.redtier.operator.rediscluster.scripts.StaleDataModel;
+import io.redtier.operator.rediscluster.scripts.StaleDataModel.Node;
 import java.util.List;
 
-/** The rules of fence.sh and stale-data.sh, which run alongside a Redis node, also while it hangs. Mutable. */
+/**
+ * Observes and acts for the models of the scripts' rules, as fence.sh and stale-data.sh do. They run alongside a Redis
+ * node, also while it hangs. Mutable.
+ */
 final class PodScripts {
 
-    private static final int FENCE = 900_000_000;
-    private static final int FENCE_AFTER = 4;
-    private static final int STALE_AFTER = 5;
-    private static final int LONG_AGO = 1_000_000;
+    /** The ticks that fence.sh needs to see an isolation: the replicas' lag, its pause, and the sentinels' timeouts. */
+    private static final int ISOLATION_SEEN_AFTER = 4;
+
+    private static final long UPTIME_SECONDS = 1000;
 
     private final RedisPod node;
+    private boolean starting;
+    private FenceModel fence;
+    private StaleDataModel staleData;
     private int isolated;
-    private int confirmations;
-
-    /** Ticks since the node had all writes as a replica, or had a replica as a primary. */
-    private int away;
-
-    private int unexcused;
-    private boolean barring;
-    private boolean wasPrimary;
-    private int promotedAt;
-
-    /** The epoch in which the node is the primary; negative until a sentinel has answered. */
-    private long ownEpoch;
 
     PodScripts(RedisPod node) {
         this.node = node;
     }
 
     void start() {
+        starting = true;
         isolated = 0;
-        away = LONG_AGO;
-        unexcused = LONG_AGO;
-        wasPrimary = false;
-        barring = !node.isPrimary();
-        node.barred = barring;
+        node.barred = !node.isPrimary();
     }
 
     void run(Tier tier) {
+        if (starting) {
+            starting = false;
+            fence = new FenceModel(node.ip, tier.decisions);
+            staleData = new StaleDataModel(node.ip, "barred", tier.decisions);
+        }
         List<SentinelPod> answering = tier.sentinels.stream()
                 .filter(sentinel -> sentinel.watches() && node.reaches(sentinel))
                 .toList();
+        Sentinels sentinels = new Sentinels(
+                tier.sentinels.size(), answering.stream().map(PodScripts::view).toList());
         if (tier.fencing && !node.frozen) {
-            fence(tier, answering);
+            checkFence(tier, answering, sentinels);
         }
-        if (wasPrimary != node.isPrimary()) {
-            wasPrimary = node.isPrimary();
-            away = wasPrimary ? 0 : LONG_AGO;
-            unexcused = LONG_AGO;
-            ownEpoch = -1;
-            promotedAt = tier.now;
-        }
-        if (wasPrimary) {
-            checkPrimary(tier, answering);
-        } else {
-            checkReplica(tier, answering);
-        }
+        checkStaleData(tier, sentinels);
     }
 
-    private void fence(Tier tier, List<SentinelPod> answering) {
-        List<SentinelPod> naming =
-                answering.stream().filter(one -> one.primary.equals(node.ip)).toList();
-        if (node.required >= FENCE) {
-            boolean confirmed = naming.size() == answering.size()
-                    && tier.isMajority(
-                            naming.stream().filter(one -> one.downTicks() == 0).count());
-            confirmations = confirmed ? confirmations + 1 : 0;
-            node.required -= !node.isPrimary() || confirmations >= 2 ? FENCE : 0;
-            boolean onlyMinority =
-                    !naming.isEmpty() && naming.size() == answering.size() && !tier.isMajority(naming.size());
-            if (node.isPrimary() && onlyMinority && !tier.reachesOperator(node) && findsLaterHistory(naming)) {
-                tier.log(node.name + " finds a later history, and parks itself");
-                barring = true;
-                node.park();
+    private void checkFence(Tier tier, List<SentinelPod> answering, Sentinels sentinels) {
+        Situation ofPrimary = tier.replicasOf(node).isEmpty() ? Situation.ALONE : Situation.REPLICATED;
+        Situation situation = node.isPrimary() ? ofPrimary : Situation.REPLICA;
+        MinReplicas present = MinReplicas.of(node.required);
+        if (!present.isIsolationFence()) {
+            long naming = answering.stream()
+                    .filter(one -> one.primary.equals(node.ip))
+                    .count();
+            isolated = situation == Situation.ALONE && !tier.isMajority(naming) ? isolated + 1 : 0;
+            if (isolated > 0 && isolated < ISOLATION_SEEN_AFTER) {
+                return;
             }
-        } else {
-            boolean alone = node.isPrimary() && tier.replicasOf(node).isEmpty();
-            isolated = alone && !tier.isMajority(naming.size()) ? isolated + 1 : 0;
-            node.required += isolated >= FENCE_AFTER && !tier.reachesOperator(node) ? FENCE : 0;
+        }
+        FenceModel.Actions actions = fence.check(new FenceModel.Observation(
+                situation,
+                new Directives(present.toWrite(), present.toWrite(), present.maxLag(), true),
+                sentinels,
+                sentinels,
+                tier.reachesOperator(node),
+                answering.stream().flatMap(SentinelPod::known).anyMatch(other -> other.previous.equals(node.history))));
+        actions.set().ifPresent(next -> node.required = Math.toIntExact(next.toWrite()));
+        if (actions.park()) {
+            tier.log(node.name + " finds a later history, and parks itself");
+            node.park();
         }
     }
 
-    private boolean findsLaterHistory(List<SentinelPod> sentinels) {
-        return sentinels.stream().flatMap(SentinelPod::known).anyMatch(other -> other.previous.equals(node.history));
-    }
-
-    private void checkReplica(Tier tier, List<SentinelPod> answering) {
-        away = node.linked && !node.frozen ? 0 : away + 1;
-        if (node.barred && !barring && away > 0) {
-            barring = true;
-            away = LONG_AGO;
-        }
-        boolean lostPrimary = away < LONG_AGO
-                && tier.isMajority(answering.size())
-                && answering.stream().allMatch(one -> one.primary.equals(node.follows))
-                && answering.stream()
-                        .allMatch(one -> one.silent > 0 && away - one.silent < STALE_AFTER
-                                || one.wrongRole > 0 && unexcused < STALE_AFTER);
-        unexcused = lostPrimary ? 0 : unexcused + 1;
-        if (away < STALE_AFTER || lostPrimary) {
-            allowPromotion();
-        } else if (unexcused >= STALE_AFTER) {
-            barring = true;
-            node.barred = true;
-        }
-    }
-
-    private void checkPrimary(Tier tier, List<SentinelPod> answering) {
-        away = node.frozen || tier.replicasOf(node).isEmpty() ? away + 1 : 0;
-        allowPromotion();
-        ownEpoch = ownEpoch < 0 && tier.now - promotedAt >= STALE_AFTER ? 0 : ownEpoch;
-        answering.stream().max(Comparator.comparingLong(one -> one.epoch)).ifPresent(latest -> {
-            if (ownEpoch < 0 || away >= STALE_AFTER && latest.primary.equals(node.ip)) {
-                ownEpoch = latest.epoch;
-            }
-            if (away >= STALE_AFTER && latest.epoch > ownEpoch && latest.silent + latest.wrongRole > 0) {
+    private void checkStaleData(Tier tier, Sentinels sentinels) {
+        long now = UPTIME_SECONDS + Tier.timeOf(tier.now).getEpochSecond();
+        var seen = new StaleDataModel.Observation(
+                now, info(tier, node), info(tier, tier.at(node.follows)), sentinels, true);
+        switch (staleData.next(seen)) {
+            case ALLOW_PROMOTION -> node.barred = false;
+            case BAR -> node.barred = true;
+            case BAR_AND_PARK -> {
                 tier.log(node.name + " parks itself");
-                barring = true;
                 node.park();
             }
-        });
+            case NONE -> {}
+        }
     }
 
-    private void allowPromotion() {
-        node.barred &= !barring;
-        barring = false;
+    private Node info(Tier tier, RedisPod pod) {
+        if (!node.reaches(pod)) {
+            return Node.SILENT;
+        }
+        if (pod.isPrimary()) {
+            return new Node(StaleDataModel.PRIMARY, !tier.replicasOf(pod).isEmpty(), "", "", pod.history, pod.offset);
+        }
+        String host = pod.follows.isEmpty() ? "127.0.0.1" : pod.follows;
+        return new Node(StaleDataModel.REPLICA, pod.linked, pod.barred ? "0" : "100", host, pod.history, pod.offset);
+    }
+
+    private static Sentinels.View view(SentinelPod sentinel) {
+        return new Sentinels.View(
+                "s" + sentinel.ordinal,
+                sentinel.epoch,
+                sentinel.primary,
+                sentinel.silent * Tier.TICK_MILLIS,
+                sentinel.wrongRole > 0 ? "slave" : "master",
+                sentinel.downTicks() > 0 ? "s_down,master" : "master");
     }
 }

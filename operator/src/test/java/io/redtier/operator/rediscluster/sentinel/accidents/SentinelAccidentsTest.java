@@ -2,12 +2,17 @@ package io.redtier.operator.rediscluster.sentinel.accidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.rediscluster.scripts.Shell;
+import io.redtier.testredis.ImageTools;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random sequences of faults and user actions in Sentinel and Standalone mode, while clients write on every side.
@@ -20,23 +25,27 @@ import org.junit.jupiter.api.Test;
  *   <li>An update that makes no progress is reported within the progress deadline.
  *   <li>The RedisCluster becomes healthy, at the latest after an approval that the status offers.
  *   <li>Ready does not stay True while clients on the operator's side cannot write.
+ *   <li>On Linux: the shipped pod scripts make the same decision as their models, for every observation.
  * </ul>
  *
  * <p>{@code -Daccidents.seeds=N} runs the first N seeds. {@code -Daccidents.seed=S} runs one and shows its sequence.
  */
 class SentinelAccidentsTest {
 
+    @TempDir
+    Path directory;
+
     @Test
     void randomAccidentsKeepTheInvariants() {
         Long only = Long.getLong("accidents.seed");
         if (only != null) {
-            new Accidents(only).run();
+            run(only);
             return;
         }
         Map<String, List<Long>> seedsByViolation = new TreeMap<>();
         LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 100)).forEach(seed -> {
             try {
-                new Accidents(seed).run();
+                run(seed);
             } catch (AssertionError e) {
                 String violation = e.getMessage().split("[\n:{]", 2)[0];
                 if (seedsByViolation.getOrDefault(violation, List.of()).size() < 3) {
@@ -55,5 +64,13 @@ class SentinelAccidentsTest {
                                         .map(Object::toString)
                                         .toList()))
                 .isEmpty();
+    }
+
+    private void run(long seed) {
+        Accidents accidents = new Accidents(seed);
+        accidents.run();
+        if (OS.LINUX.isCurrentOs()) {
+            accidents.decisions().assertSameIn(new Shell(ImageTools.SYSTEM, directory));
+        }
     }
 }

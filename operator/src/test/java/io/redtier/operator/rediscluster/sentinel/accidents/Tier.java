@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel.accidents;
 
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
+import io.redtier.operator.rediscluster.scripts.Decisions;
 import io.redtier.operator.rediscluster.sentinel.accidents.Pod.Machine;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class Tier {
     final List<RedisPod> nodes = new ArrayList<>();
 
     final List<SentinelPod> sentinels = new ArrayList<>();
+    final Decisions decisions = new Decisions();
     final Ledger ledger = new Ledger(this);
     final Replication replication = new Replication(ledger);
 
