@@ -46,7 +46,9 @@ final class Listener implements AutoCloseable {
             throw e;
         }
         shard = new ShardRelay(settings);
-        acceptor = new Thread(this::accept, "port-" + settings.shard().port());
+        acceptor = new Thread(
+                new AcceptLoop(server, this::startSession),
+                "port-" + settings.shard().port());
         acceptor.start();
     }
 
@@ -54,22 +56,15 @@ final class Listener implements AutoCloseable {
         return shard;
     }
 
-    private void accept() {
-        while (!server.isClosed()) {
-            try {
-                Socket socket = server.accept();
-                open.add(socket);
-                unauthenticated.add(socket);
-                if (unauthenticated.size() > MAX_UNAUTHENTICATED) {
-                    close(unauthenticated.poll());
-                }
-                Thread thread = new Thread(() -> serve(socket), "session-" + server.getLocalPort());
-                thread.setDaemon(true);
-                thread.start();
-            } catch (IOException e) {
-                LOG.debug("Cannot accept a connection", e);
-            }
+    private void startSession(Socket socket) {
+        open.add(socket);
+        unauthenticated.add(socket);
+        if (unauthenticated.size() > MAX_UNAUTHENTICATED) {
+            close(unauthenticated.poll());
         }
+        Thread thread = new Thread(() -> serve(socket), "session-" + server.getLocalPort());
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private void serve(Socket socket) {
