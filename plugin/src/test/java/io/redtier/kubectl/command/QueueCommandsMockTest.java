@@ -49,6 +49,13 @@ class QueueCommandsMockTest extends CommandFixture {
                 task -> new Thread(task).start());
     }
 
+    /** Runs the plugin, and expects one of the exit codes of docs/kubectl.md. */
+    private Program.Result exitsWith(int exitCode, String... arguments) {
+        Program.Result result = kubectl.run(arguments);
+        assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
+        return result;
+    }
+
     @BeforeEach
     void createPolicy() {
         client().resource(read(POLICY, CachePolicy.class)).create();
@@ -64,7 +71,7 @@ class QueueCommandsMockTest extends CommandFixture {
         CompletableFuture<String> request =
                 answer("deadLetters: [{id: m-1, attempts: 3, error: \"no \\e[2Jmailbox\"}]");
 
-        assertThat(kubectl.run("queue", "dead", "mail", "mails", "--skip=50", "--timeout=3m")
+        assertThat(exitsWith(0, "queue", "dead", "mail", "mails", "--skip=50", "--timeout=3m")
                         .out())
                 .contains("m-1", "mailbox")
                 .doesNotContain("\u001b");
@@ -75,24 +82,23 @@ class QueueCommandsMockTest extends CommandFixture {
 
     @Test
     void aChangeNeedsOneSelectionAndDoesNotReplaceAnUnfinishedOne() {
-        assertThat(kubectl.run("queue", "discard", "mail", "mails", "--yes").err())
+        assertThat(exitsWith(2, "queue", "discard", "mail", "mails", "--yes").err())
                 .contains("either the ID of a job");
-        assertThat(kubectl.run("queue", "discard", "mail", "mails", "--all").err())
+        assertThat(exitsWith(2, "queue", "discard", "mail", "mails", "--all").err())
                 .contains("--yes");
-        assertThat(kubectl.run("queue", "retry", "mail", "mail", "--all").err()).contains("did you mean 'mails'?");
+        assertThat(exitsWith(4, "queue", "retry", "mail", "mail", "--all").err())
+                .contains("did you mean 'mails'?");
         CompletableFuture<String> request = answer("processed: 0");
-        assertThat(kubectl.run("queue", "retry", "mail", "mails", "a/b", "--yes", "--timeout=3m")
+        assertThat(exitsWith(4, "queue", "retry", "mail", "mails", "a/b", "--yes", "--timeout=3m")
                         .err())
                 .contains("no dead letter 'a/b'");
         assertThat(request.join()).matches("retry/[0-9.]+/mails/a/b");
 
-        assertThat(kubectl.run("queue", "retry", "mail", "mails", "--all", "--yes", "--timeout=1s")
+        assertThat(exitsWith(5, "queue", "retry", "mail", "mails", "--all", "--yes", "--timeout=1s")
                         .err())
                 .contains("the operator continues it");
 
-        assertThat(kubectl.run("queue", "dead", "mail", "mails", "--timeout=1ms")
-                        .err())
-                .contains("has not finished");
+        assertThat(exitsWith(2, "queue", "dead", "mail", "mails", "--timeout=1ms").err()).contains("has not finished");
         assertThat(annotation()).startsWith("retry-all/");
     }
 
@@ -101,21 +107,22 @@ class QueueCommandsMockTest extends CommandFixture {
         reportStatus(
                 "{observedGeneration: 9, queues: [{name: mails, waiting: 1000, paused: true, instancesIgnoringPause: [old-0]}]}");
 
-        assertThat(kubectl.run("queue", "pause", "mail", "mails", "--yes").err())
+        assertThat(exitsWith(3, "queue", "pause", "mail", "mails", "--yes").err())
                 .contains("too old to obey the pause", "old-0");
 
         assertThat(stored().getSpec().getQueues().get("mails").getPaused()).isTrue();
-        assertThat(kubectl.run("queue", "status", "mail").out()).contains("1000", "paused; too old to pause: old-0");
+        assertThat(exitsWith(0, "queue", "status", "mail").out()).contains("1000", "paused; too old to pause: old-0");
     }
 
     @Test
     void showsOneQueueAndItsPause() {
         reportStatus("{queues: [{name: mails, paused: true}, {name: other}]}");
 
-        assertThat(kubectl.run("queue", "status", "cpol/mail", "mails").out())
+        assertThat(exitsWith(0, "queue", "status", "cpol/mail", "mails").out())
                 .contains("mails")
                 .doesNotContain("other");
-        assertThat(kubectl.run("explain", "policy", "mail").out()).contains("mails: the queue is paused");
+        // The status has no conditions, so the policy is not in effect.
+        assertThat(exitsWith(3, "explain", "policy", "mail").out()).contains("mails: the queue is paused");
     }
 
     @Test
@@ -125,7 +132,7 @@ class QueueCommandsMockTest extends CommandFixture {
             return answer("processed: 1");
         });
 
-        Program.Result result = kubectl.run("queue", "retry", "mail", "mails", "a", "b", "--yes", "--timeout=3m");
+        Program.Result result = exitsWith(4, "queue", "retry", "mail", "mails", "a", "b", "--yes", "--timeout=3m");
 
         assertThat(result.out()).contains("retried 1 dead letter");
         assertThat(result.err()).contains("no dead letter 'a'", "queue dead mail mails -n default");
