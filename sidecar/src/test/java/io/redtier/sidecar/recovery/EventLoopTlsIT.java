@@ -1,7 +1,6 @@
 package io.redtier.sidecar.recovery;
 
 import static io.redtier.sidecar.recovery.LoopWorld.LOOP;
-import static io.redtier.sidecar.recovery.LoopWorld.QUOTA;
 import static io.redtier.sidecar.recovery.LoopWorld.WORKER;
 import static io.redtier.sidecar.recovery.LoopWorld.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +41,7 @@ class EventLoopTlsIT {
 
             // A replica of itself never gets in sync, and so keeps its data.
             node.run("REPLICAOF", "127.0.0.1", Integer.toString(node.server().port()));
-            assertThat(world.count("ann").status()).isNotEqualTo(200);
+            assertDeniedWithoutRedis(world.count("ann"));
             node.run("REPLICAOF", "NO", "ONE");
 
             world.awaitLoop("bob");
@@ -76,6 +75,8 @@ class EventLoopTlsIT {
     @Test
     void inSentinelModeTheConnectionMovesToTheNewPrimary() throws IOException {
         try (LoopWorld world = start(new SentinelDeployment(directory, true))) {
+            // On a busy machine, the sentinels would take a pause for a failure, and promote the former primary again.
+            world.redis.detectFailures(false);
             RestartableRedis former = world.redis.primaries().get(0);
 
             world.redis.switchOver(former);
@@ -136,13 +137,26 @@ class EventLoopTlsIT {
         Response first = (Response) CompletableFuture.anyOf(waiting.toArray(CompletableFuture<?>[]::new))
                 .join();
         node.server().resume();
-        waiting.forEach(CompletableFuture::join);
+        int allowed = 0;
+        for (CompletableFuture<Response> request : waiting) {
+            if (request.join().status() == 200) {
+                allowed++;
+            } else {
+                assertDeniedWithoutRedis(request.join());
+            }
+        }
 
-        assertThat(first.status()).isNotEqualTo(200);
+        assertDeniedWithoutRedis(first);
         eventually(() -> assertThat(world.count(itsUser).status()).isEqualTo(200));
-        assertThat(world.count(itsUser).remaining()).isBetween(remaining - waiting.size() - 2, QUOTA);
+        // Each allowed request has counted once. A request that timed out may have counted after the node resumed.
+        assertThat(world.count(itsUser).remaining()).isBetween(remaining - waiting.size() - 2, remaining - allowed - 2);
         world.awaitLoop(itsUser);
         assertThat(world.callers("EVAL", "rl:quota:")).containsExactly(LOOP);
+    }
+
+    private static void assertDeniedWithoutRedis(Response response) {
+        assertThat(response.status()).isEqualTo(429);
+        assertThat(response.body()).contains("urn:redtier:problem:limit-unknown");
     }
 
     @Test
