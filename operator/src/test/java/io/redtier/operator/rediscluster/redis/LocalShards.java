@@ -40,10 +40,10 @@ public final class LocalShards implements AutoCloseable {
     public final RedisCluster cluster;
     public final LocalPods pods;
     public final List<KeptKeys> kept = new CopyOnWriteArrayList<>();
-    final ClusterCredentials credentials;
+    public final ClusterCredentials credentials;
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
-    private final StepExecutor executor = new StepExecutor(connections);
+    public final StepExecutor executor = new StepExecutor(connections);
 
     /** Three shards without replicas that are formed; in {@code directory} is nothing of others. */
     public LocalShards(Path directory, String uid) throws IOException {

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.redis.LocalShards;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
@@ -16,10 +19,11 @@ import io.redtier.operator.rediscluster.sharding.Slots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +41,10 @@ class UnevenScaleInIT {
     @TempDir
     Path directory;
 
-    private final List<MigrationRefusedException> refusals = new ArrayList<>();
+    /** Advances the operator's clock, which otherwise stands still. */
+    private Duration elapsed = Duration.ZERO;
+
+    private final InstantSource time = () -> Instant.EPOCH.plus(elapsed);
 
     @Test
     void stopsBeforeATargetIsFullAndResumesWithMoreMemory() throws IOException {
@@ -56,18 +63,28 @@ class UnevenScaleInIT {
             IntStream.range(0, KEYS).forEach(i -> client.set("key" + i, VALUE));
             IntStream.range(0, JOBS).forEach(i -> client.set(tag + i, VALUE));
 
+            // Slot migrations need neither Kubernetes nor a switchover.
+            PlanExecution execution =
+                    new PlanExecution(new ClusterMemory(), null, shards.executor, null, time.withZone(ZoneOffset.UTC));
             cluster.getSpec().setShards(3);
-            moveAll(shards);
+            moveAll(shards, execution);
 
             int slot = JedisClusterCRC16.getSlot(tag);
             assertThat(shards.node("shop-3").slots().stream()).containsExactly(slot);
-            assertThat(refusals).singleElement().satisfies(refusal -> assertThat(refusal)
-                    .hasMessageContaining("slot " + slot + " stays on shop-3: its keys need 13 MiB"));
+            assertThat(execution.blockedSlots(shards.credentials.clusterUid()).reasons())
+                    .singleElement()
+                    .asString()
+                    .contains("slot " + slot + " stays on shop-3: its keys need 13 MiB");
             IntStream.range(0, 50).forEach(i -> client.set("new" + i, VALUE));
 
             setLimit(shards, "48mb");
-            refusals.clear();
-            moveAll(shards);
+            moveAll(shards, execution);
+            assertThat(shards.node("shop-3").slots().stream())
+                    .as("during the pause")
+                    .containsExactly(slot);
+
+            elapsed = Duration.ofMinutes(1);
+            moveAll(shards, execution);
 
             assertThat(shards.view().pods())
                     .extracting(node -> node.data().keys())
@@ -79,30 +96,20 @@ class UnevenScaleInIT {
         }
     }
 
-    /** Executes slot migrations until the planner has none left, and remembers refusals as the operator does. */
-    private void moveAll(LocalShards shards) {
+    /** Executes slot migrations until the planner has none left. */
+    private static void moveAll(LocalShards shards, PlanExecution execution) {
         await("no more slots move")
                 .atMost(Duration.ofSeconds(90))
                 .pollInSameThread()
                 .until(() -> {
-                    BlockedSlots blocked = new BlockedSlots(
-                            refusals.stream()
-                                    .map(MigrationRefusedException::slots)
-                                    .reduce(Slots.NONE, Slots::and),
-                            refusals.stream()
-                                    .flatMap(one -> one.targets().stream())
-                                    .collect(Collectors.toSet()),
-                            refusals.stream().map(Throwable::getMessage).toList());
-                    ShardsView view = new ShardsView(shards.view().nodes(), blocked);
-                    for (Step step : ShardsPlanner.plan(view, shards.spec()).steps()) {
-                        try {
-                            if (step instanceof MoveSlots) {
-                                shards.execute(step);
-                            }
-                        } catch (MigrationRefusedException e) {
-                            refusals.add(e);
-                        }
-                    }
+                    BlockedSlots blocked = execution.blockedSlots(shards.credentials.clusterUid());
+                    Plan plan = ShardsPlanner.plan(new ShardsView(shards.view().nodes(), blocked), shards.spec());
+                    List<Step> moves = plan.steps().stream()
+                            .filter(MoveSlots.class::isInstance)
+                            .toList();
+                    PlanExecution.Outcome outcome = execution.execute(
+                            new Plan(plan.primary(), moves, plan.problems()), "shop", shards.credentials, List.of());
+                    assertThat(outcome.failure()).isEmpty();
                     return shards.node("shop-3")
                             .slots()
                             .without(blocked.slots())
