@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ServerSocketFactory;
 
 /**
@@ -113,6 +115,8 @@ public final class MemoryRedis implements AutoCloseable {
                 session.start();
             } catch (IOException e) {
                 // Closed, or that one connection failed.
+                // Without a free file descriptor, every attempt fails immediately.
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
         }
     }
