@@ -2559,6 +2559,13 @@ spec:
                   shards:
                     type: integer
                 type: object
+              rolloutHalt:
+                properties:
+                  failedCluster:
+                    type: string
+                  id:
+                    type: string
+                type: object
               selector:
                 type: string
               server:
@@ -6093,6 +6100,19 @@ spec:
                     description: Number of shards in the backup. The RedisCluster
                       starts with this number of shards.
                     type: integer
+                type: object
+              rolloutHalt:
+                description: Present while a failure has halted the rolling updates
+                  that the operator causes.
+                properties:
+                  failedCluster:
+                    description: The RedisCluster whose rolling update failed, as
+                      namespace/name.
+                    type: string
+                  id:
+                    description: Identifies the version and the settings of the operator
+                      at the failure. The halt applies until they change.
+                    type: string
                 type: object
               selector:
                 description: Label selector of the pods counted by replicas, for autoscalers.

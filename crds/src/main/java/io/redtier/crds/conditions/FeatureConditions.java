@@ -136,6 +136,27 @@ public interface FeatureConditions {
                 .eitherStatus();
     }
 
+    interface FleetRolloutPending {
+        ConditionType TYPE = badIfTrue(
+                "FleetRolloutPending",
+                "Whether a pod template that the operator itself has changed is waiting. Present until all pods have that template.");
+        Reason ROLLING_OUT = TYPE.isFalse(
+                        "RollingOut",
+                        "The RedisCluster is rolling, and counts toward the chart value `rollouts.maxConcurrent`.")
+                .normalEvent("FleetRolloutStarted");
+        Reason QUEUED = TYPE.problem("Queued", "The maximum number of RedisClusters is rolling.")
+                .normalEvent("FleetRolloutQueued");
+        Reason POSTPONED = TYPE.isTrue(
+                "Postponed",
+                "The change waits for what `ConfigurationApplied` reports, such as an approval or the maintenance window.");
+        Reason WAITING_FOR_HEALTH =
+                TYPE.isTrue("WaitingForHealth", "The change waits until the RedisCluster is healthy.");
+        Reason HALTED = TYPE.warning(
+                "FleetRolloutHalted", "A rolling update has failed. No other starts until an administrator continues.");
+        Reason FAILED = TYPE.warning(
+                "FleetRolloutFailed", "The rolling update of this RedisCluster was rolled back, or has stalled.");
+    }
+
     interface VersionUpdated {
         ConditionType TYPE = goodIfTrue(
                 "VersionUpdated",
@@ -146,7 +167,8 @@ public interface FeatureConditions {
         Reason WAITING_FOR_HEALTH =
                 TYPE.isFalse("WaitingForHealth", "The upgrade is waiting for the RedisCluster to become healthy.");
         Reason WAITING_FOR_OTHERS = TYPE.isFalse(
-                "WaitingForOthers", "The upgrade is waiting until other RedisClusters, the canaries, have upgraded.");
+                "WaitingForOthers",
+                "The upgrade is waiting for the canary, or for other rolling updates that the operator causes.");
         Reason UPDATING = TYPE.isFalse("Updating", "Pods are being upgraded.");
         Reason CUSTOM_IMAGE = TYPE.problem(
                 "CustomImage", "`autoMinorUpgrade` has no effect, because the RedisCluster sets `spec.image`.");

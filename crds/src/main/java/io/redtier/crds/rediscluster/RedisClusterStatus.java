@@ -93,6 +93,9 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("State of the automatic upgrade enabled by spec.maintenanceWindow.autoMinorUpgrade.")
     private UpdateStatus update;
 
+    @JsonPropertyDescription("Present while a failure has halted the rolling updates that the operator causes.")
+    private RolloutHaltStatus rolloutHalt;
+
     @JsonPropertyDescription("The decisions of the autoscaler configured in spec.autoscaling.")
     private AutoscalingStatus autoscaling;
 
