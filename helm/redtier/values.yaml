@@ -42,6 +42,14 @@ deletionProtection: true
 # after a failover, and one Kubernetes node failure can take down both the primary and the leader.
 replicas: 2
 
+# Rolling updates that the operator itself causes, for example after its upgrade or a change of redisImageRepository;
+# see docs/upgrade.md. Users' edits, repairs and certificates never wait.
+rollouts:
+  # How many RedisClusters roll at a time.
+  maxConcurrent: 3
+  # After a failed rolling update, no other starts. To continue, set the ID from the condition FleetRolloutPending.
+  continueAfter: ""
+
 crds:
   # Whether this release installs and upgrades the CRDs. The CRDs are kept when the release is uninstalled, because
   # deleting them deletes every RedisCluster and its data.

@@ -81,6 +81,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 - name: QUARKUS_LOG_CATEGORY__IO_REDTIER__LEVEL
   value: {{ .Values.logLevel | quote }}
+- name: REDTIER_ROLLOUTS_MAX_CONCURRENT
+  value: {{ (.Values.rollouts | default dict).maxConcurrent | default 3 | quote }}
+{{- with (.Values.rollouts | default dict).continueAfter }}
+- name: REDTIER_ROLLOUTS_CONTINUE_AFTER
+  value: {{ . | quote }}
+{{- end }}
 - name: REDTIER_REDISCLUSTER_IMAGE_REPOSITORY
   value: {{ .Values.redisImageRepository | quote }}
 - name: REDTIER_REDISCLUSTER_VALKEY_IMAGE_REPOSITORY

@@ -14,6 +14,8 @@ public interface OperatorConfig {
 
     RedisClusterSettings rediscluster();
 
+    RolloutSettings rollouts();
+
     RedisSettings redis();
 
     EventSettings events();
@@ -89,6 +91,17 @@ public interface OperatorConfig {
 
         /** CIDRs of the Kubernetes nodes, if the operator runs on the host network. NetworkPolicies allow them. */
         Optional<List<String>> operatorNetworks();
+    }
+
+    /** The rolling updates that the operator itself causes, for example after its upgrade. */
+    interface RolloutSettings {
+
+        /** How many RedisClusters roll at a time. */
+        @WithDefault("3")
+        int maxConcurrent();
+
+        /** A change of this value continues after a failed rolling update. */
+        Optional<String> continueAfter();
     }
 
     /** How the operator talks to Redis nodes and sentinels. */

@@ -9,6 +9,7 @@ import io.redtier.operator.migration.follow.FollowStep;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.effectivespec.AutoscalingStep;
 import io.redtier.operator.rediscluster.effectivespec.MinorUpgradeStep;
+import io.redtier.operator.rediscluster.fleet.FleetRollouts;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -27,6 +28,7 @@ final class FeatureSteps {
     FeatureSteps(
             FollowStep follow,
             PeakMeter peaks,
+            FleetRollouts fleet,
             ClusterMemory memory,
             ImageSettings images,
             OperatorConfig config,
@@ -35,7 +37,7 @@ final class FeatureSteps {
         this.backups = new BackupSchedule(memory, clock);
         this.restore = new RestoreReconciler(images, clock);
         this.autoscaling = new AutoscalingStep(memory, clock, peaks);
-        this.upgrades = new MinorUpgradeStep(clock, config.lease().namespace());
+        this.upgrades = new MinorUpgradeStep(clock, config.lease().namespace(), fleet);
     }
 
     void scheduleBackups(Reconciliation pass) {

@@ -89,7 +89,7 @@ final class NodeSteps {
     /** Sets directives on running Redis nodes, before any Kubernetes object contains them. */
     void setDirectives(Reconciliation pass) {
         if (!pass.isPaused() && pass.observed.error().isEmpty()) {
-            pass.observed = configure(pass.cluster, pass.observed, pass.context);
+            pass.observed = configure(pass.cluster, pass.observed, pass.mayRoll, pass.context);
             pass.status.reportUnconfigured(pass.observed.configured().missed());
             if (pass.observed.config().isChangingHostnames()) {
                 pass.repeatWithin(Duration.ofSeconds(1));
@@ -104,7 +104,8 @@ final class NodeSteps {
         }
     }
 
-    private Observed configure(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+    private Observed configure(
+            RedisCluster cluster, Observed observed, boolean mayRoll, Context<RedisCluster> context) {
         ConfigReconciliation.Result result =
                 observed.config().apply(liveConfig, observed.credentials(), observed.nodes(), observed.pods());
         Optional<BlockingError> error = result.refusal();
@@ -115,7 +116,7 @@ final class NodeSteps {
         boolean begins = !observed.needsCopies()
                 && ClusterSpec.dataPods(cluster) < observed.pods().dataReplicas()
                 && result.accepted()
-                        .filter(config -> PodTemplates.areNews(cluster, config, images, context))
+                        .filter(config -> PodTemplates.areNews(cluster, config, images, mayRoll, context))
                         .isPresent();
         boolean needsCopies = observed.needsCopies() || begins;
         Observed next = error.isPresent() || begins

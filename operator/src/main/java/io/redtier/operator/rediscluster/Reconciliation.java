@@ -42,6 +42,9 @@ final class Reconciliation {
     Optional<RecordStore> source;
     Observed observed;
 
+    /** Whether the RedisCluster has a place for a rolling update that the operator itself causes. */
+    boolean mayRoll;
+
     /** The steps of the plan that were executed early, so that the Services follow the primary. */
     List<Step> relabeled;
 

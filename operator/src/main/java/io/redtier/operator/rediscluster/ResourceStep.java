@@ -8,6 +8,7 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts;
+import io.redtier.operator.rediscluster.fleet.FleetMember;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -71,7 +72,8 @@ public final class ResourceStep {
         if (pass.isPaused()) {
             return;
         }
-        pass.error = pass.error.or(() -> applySpec(pass.cluster, pass.observed, pass.spec.window(), pass.context));
+        pass.error = pass.error.or(
+                () -> applySpec(pass.cluster, pass.observed, pass.spec.window(), pass.mayRoll, pass.context));
         // Also while the spec cannot be applied, because the primary may change meanwhile.
         notes.update(pass.cluster, pass.observed.pods(), pass.observed.nodes().primaries(), pass.context);
         if (pass.error.isEmpty()) {
@@ -91,14 +93,19 @@ public final class ResourceStep {
     }
 
     private Optional<BlockingError> applySpec(
-            RedisCluster cluster, Observed observed, MaintenanceWindow window, Context<RedisCluster> context) {
+            RedisCluster cluster,
+            Observed observed,
+            MaintenanceWindow window,
+            boolean mayRoll,
+            Context<RedisCluster> context) {
         AcceptedConfig config = observed.configured().accepted().orElseThrow();
         DesiredState desired = new DesiredState(
                 observed.nodes().topology().dataPods(),
                 progress(cluster, observed.nodes(), context),
                 config,
                 window.allows(Disruption.POD_TEMPLATE),
-                window.allows(Disruption.SENTINEL_RESTART));
+                window.allows(Disruption.SENTINEL_RESTART),
+                mayRoll ? Set.of() : setsThatCanWait(cluster, observed.nodes(), context));
         desired.passTo(context);
         return UnboundClaims.replace(cluster, context)
                 .or(() -> applied.ifChanged(cluster, desired, context, () -> apply(cluster, desired, context)))
@@ -113,6 +120,14 @@ public final class ResourceStep {
         return BlockingErrors.applying(cluster, context).map(error -> ExternalPorts.overlap(cluster, desired.dataPods())
                 .map(overlap -> new BlockingError(ConfigurationApplied.APPLY_REFUSED, overlap))
                 .orElse(error));
+    }
+
+    private Set<String> setsThatCanWait(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {
+        return FleetMember.setsThatCanWait(
+                Rollout.of(cluster, context).rollingUpdate(),
+                rejected.of(cluster, context),
+                loads.with(cluster.getMetadata().getUid(), nodes.loading(), progressDeadline),
+                clock.instant().minus(progressDeadline));
     }
 
     private RolloutProgress progress(RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {

@@ -6,13 +6,18 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.FeatureConditions.FleetRolloutPending;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.conversion.SentinelConversion;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
+import io.redtier.operator.rediscluster.fleet.Demand;
+import io.redtier.operator.rediscluster.fleet.FleetMember;
+import io.redtier.operator.rediscluster.fleet.FleetRollouts;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
@@ -46,6 +51,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,15 +66,50 @@ final class RolloutStep {
     private final SpreadStep spread;
     private final InPlaceResize resize;
     private final RejectedPods rejected;
+    private final FleetRollouts fleet;
     private final UnreadyNodes unreadyNodes = new UnreadyNodes();
 
-    RolloutStep(ClusterMemory memory, RejectedPods rejected, EventRecorder events, Clock clock, OperatorConfig config) {
+    RolloutStep(
+            ClusterMemory memory,
+            RejectedPods rejected,
+            FleetRollouts fleet,
+            EventRecorder events,
+            Clock clock,
+            OperatorConfig config) {
         this.rejected = rejected;
+        this.fleet = fleet;
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
         this.spread = new SpreadStep(memory, clock);
         this.resize = new InPlaceResize(
                 memory, clock, (cluster, message) -> events.record(cluster, ClusterEvent.POD_RESIZED, message));
+    }
+
+    void recallFleetPlace(Reconciliation pass) {
+        pass.mayRoll = fleet.mayRoll(pass.cluster, pass.context.getPrimaryCache()::list);
+    }
+
+    void updateFleetPlace(Reconciliation pass) {
+        Demand demand = FleetMember.of(pass.cluster, pass.context.getSecondaryResources(StatefulSet.class))
+                .demand(
+                        pass.state,
+                        pass.spec.window(),
+                        pass.observed.error().isEmpty(),
+                        clock.instant().minus(progressDeadline));
+        fleet.update(pass.cluster, demand, pass.context.getPrimaryCache()::list);
+    }
+
+    void reportFleetPlace(Reconciliation pass) {
+        Optional<StatusCondition> condition = fleet.condition(pass.cluster);
+        pass.status.add(condition);
+        pass.status.edit(
+                status -> status.setRolloutHalt(fleet.halt(pass.cluster).orElse(null)));
+        if (!pass.mayRoll
+                && condition
+                        .filter(one -> one.is(FleetRolloutPending.ROLLING_OUT))
+                        .isPresent()) {
+            pass.repeatWithin(Duration.ofSeconds(1));
+        }
     }
 
     void reportMaintenance(Reconciliation pass) {
@@ -95,6 +136,12 @@ final class RolloutStep {
                 .defer(maintenance.topology())
                 .with(update, maintenance.window(), progressDeadline, clock.instant())
                 .withDeferred(maintenance.changes(cluster, context));
+        if (!pass.mayRoll) {
+            List<Step> added = updating.plan().steps().stream()
+                    .filter(step -> !seen.nodes().plan().steps().contains(step))
+                    .toList();
+            updating = updating.withhold(FleetMember.of(cluster, sets).stepsThatNeedAPlace(added, update));
+        }
         ClusterObservation rolling = resized.approval()
                 .filter(any -> !pass.spec.holdsReplicas())
                 .map(updating::awaiting)

@@ -13,6 +13,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.Server;
 import io.redtier.crds.rediscluster.UpdatePhase;
 import io.redtier.crds.rediscluster.UpdateStatus;
+import io.redtier.operator.rediscluster.fleet.FleetRollouts;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -36,12 +37,14 @@ public final class MinorUpgradeStep {
 
     private final Clock clock;
     private final Optional<String> operatorNamespace;
+    private final FleetRollouts fleet;
     private final CanaryGate firstOnes = new CanaryGate();
     private volatile Look last = new Look(Instant.MIN, new VersionCatalogue(Map.of()));
 
     private record Look(Instant at, VersionCatalogue catalogue) {}
 
-    public MinorUpgradeStep(Clock clock, Optional<String> operatorNamespace) {
+    public MinorUpgradeStep(Clock clock, Optional<String> operatorNamespace, FleetRollouts fleet) {
+        this.fleet = fleet;
         this.clock = clock;
         this.operatorNamespace = operatorNamespace;
     }
@@ -103,9 +106,10 @@ public final class MinorUpgradeStep {
         }
     }
 
-    private static UpdateStatus progress(UpdateStatus update, RedisCluster cluster, ClusterState state) {
+    private UpdateStatus progress(UpdateStatus update, RedisCluster cluster, ClusterState state) {
         Optional<Refusal> refusal = state.rollout().refusal();
-        if (update.getPhase() != UpdatePhase.Updating || refusal.isEmpty() && !isSettled(cluster, state)) {
+        boolean done = isSettled(cluster, state) && fleet.condition(cluster).isEmpty();
+        if (update.getPhase() != UpdatePhase.Updating || (refusal.isEmpty() && !done)) {
             return update;
         }
         UpdateStatus now = new UpdateStatus();
@@ -165,8 +169,9 @@ public final class MinorUpgradeStep {
                     VersionUpdated.WAITING_FOR_HEALTH,
                     "the upgrade to " + version + " is waiting for the RedisCluster to become healthy");
         }
-        Optional<String> obstacle = firstOnes.begin(
-                cluster, version, context.getPrimaryCache().list().toList());
+        Optional<String> obstacle = firstOnes
+                .begin(cluster, version, context.getPrimaryCache().list().toList())
+                .or(() -> fleet.beginUpgrade(cluster, context.getPrimaryCache()::list));
         if (obstacle.isPresent()) {
             return new Report(
                     before,

@@ -27,7 +27,7 @@ public enum Disruption {
     MINOR_UPGRADE;
 
     /** Returns how a step of a plan disrupts clients; empty if it does not, or is a repair. */
-    static Optional<Disruption> of(Step step) {
+    public static Optional<Disruption> of(Step step) {
         if (step instanceof Restart restart && restart.pod().ready() && !restart.urgent()) {
             return Optional.of(POD_RESTART);
         }

@@ -1,9 +1,11 @@
 package io.redtier.operator.rediscluster.observation;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.FeatureConditions.FleetRolloutPending;
 import io.redtier.crds.conditions.FeatureConditions.MaintenancePending;
 import io.redtier.crds.conditions.RedisClusterConditions.Progressing;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
@@ -80,7 +82,7 @@ public record RolloutHealth(boolean planned, boolean finishing, Optional<String>
                 .filter(pod -> pod.current() || pod.terminating())
                 .map(RollingPod::since);
         // These conditions change when the update starts, and when it resumes after a pause, an approval or a window.
-        Stream<Instant> starts = Stream.of(Progressing.TYPE, MaintenancePending.TYPE)
+        Stream<Instant> starts = Stream.of(Progressing.TYPE, MaintenancePending.TYPE, FleetRolloutPending.TYPE)
                 .flatMap(type -> type.findIn(before).stream())
                 .map(Condition::getLastTransitionTime)
                 .filter(Objects::nonNull)
@@ -90,7 +92,12 @@ public record RolloutHealth(boolean planned, boolean finishing, Optional<String>
 
     /** Returns whether the update replaces a pod now, or waits for something that another condition reports. */
     private static boolean isExcused(RedisCluster cluster, ClusterState found) {
+        boolean awaitsPlace = FleetRolloutPending.TYPE.isTrueIn(ClusterSpec.conditions(cluster))
+                && found.observation().later().stream()
+                        .anyMatch(step -> Disruption.of(step).isPresent())
+                && found.rollout().rollingUpdate().allServe();
         return ClusterSpec.isPaused(cluster)
+                || awaitsPlace
                 || found.plan().steps().stream().anyMatch(Restart.class::isInstance)
                 || found.observation().approvalNeeded().isPresent()
                 || found.observation().health().resizing()

@@ -5,6 +5,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.RolloutProgress;
+import java.util.Set;
 
 /**
  * What the Kubernetes objects of a RedisCluster depend on beside its spec: what its nodes and pods have shown in one
@@ -15,9 +16,15 @@ import io.redtier.operator.rediscluster.rollout.RolloutProgress;
  * @param config the directives that the nodes have taken
  * @param restarts whether pods that serve may be given another template now
  * @param sentinelRestarts whether sentinels may be restarted now for other CAs
+ * @param queued names of the StatefulSets that must not get a template that the operator itself has changed
  */
 public record DesiredState(
-        int dataPods, RolloutProgress progress, AcceptedConfig config, boolean restarts, boolean sentinelRestarts) {
+        int dataPods,
+        RolloutProgress progress,
+        AcceptedConfig config,
+        boolean restarts,
+        boolean sentinelRestarts,
+        Set<String> queued) {
 
     /** Gives it to all objects that the workflow applies next. */
     public void passTo(Context<RedisCluster> context) {
@@ -33,6 +40,7 @@ public record DesiredState(
                         RolloutProgress.none(),
                         NodeConfig.initial(cluster),
                         true,
-                        true));
+                        true,
+                        Set.of()));
     }
 }

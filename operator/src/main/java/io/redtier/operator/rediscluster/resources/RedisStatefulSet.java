@@ -25,6 +25,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
+import io.redtier.operator.rediscluster.rollout.TemplateInputs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,7 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
                                 cluster,
                                 images,
                                 context),
+                        TemplateInputs.ofRedis(context.getPrimaryResource(), state.config()),
                         cluster,
                         context),
                 context);

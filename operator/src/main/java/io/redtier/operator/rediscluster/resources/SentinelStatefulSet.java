@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -20,6 +21,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
+import io.redtier.operator.rediscluster.rollout.TemplateInputs;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
@@ -56,9 +58,12 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                         ? Certificates.files(context).map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(cluster), certificate);
-        addTlsPolicy(
-                wanted,
-                TlsPolicy.read(DesiredState.of(cluster, context).config().live()));
+        TlsPolicy policy =
+                TlsPolicy.read(DesiredState.of(cluster, context).config().live());
+        addTlsPolicy(wanted, policy);
+        Container sentinel =
+                wanted.getSpec().getTemplate().getSpec().getContainers().get(0);
+        ResourceRequirements unfitted = sentinel.getResources();
         new ResourceFit(
                         AppliedInputs.track(context, () -> limits.get(cluster)),
                         ClusterSpec.sentinel(cluster).getResources(),
@@ -74,7 +79,12 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                             .build()
                             .getAnnotations());
                 });
-        return PodTemplates.choose(images.add(wanted, PodTemplates.actual(wanted, context), cluster), cluster, context);
+        String inputs = TemplateInputs.ofSentinels(
+                context.getPrimaryResource(),
+                policy,
+                Optional.ofNullable(sentinel.getResources()).filter(fitted -> !fitted.equals(unfitted)));
+        return PodTemplates.choose(
+                images.add(wanted, PodTemplates.actual(wanted, context), cluster), inputs, cluster, context);
     }
 
     private static void addTlsPolicy(StatefulSet set, TlsPolicy policy) {

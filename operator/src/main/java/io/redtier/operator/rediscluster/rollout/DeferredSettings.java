@@ -24,6 +24,7 @@ public final class DeferredSettings {
     static final String USED = "redtier.io/deferred-settings";
 
     private static final int REMEMBERED = 2;
+    private static final int REMEMBERED_WHILE_WAITING = 10;
 
     private DeferredSettings() {}
 
@@ -59,6 +60,8 @@ public final class DeferredSettings {
         List<Map<String, String>> remembered = new ArrayList<>(List.of(chosen));
         used.stream().filter(settings -> !settings.equals(chosen)).forEach(remembered::add);
         remembered.removeIf(Map::isEmpty);
+        // A waiting template may change repeatedly, and a rollback of the operator must find the pods' settings.
+        int kept = actual.filter(OperatorChange::isOutstanding).isPresent() ? REMEMBERED_WHILE_WAITING : REMEMBERED;
         return remembered.isEmpty()
                 ? wanted
                 : new StatefulSetBuilder(put.apply(wanted, chosen))
@@ -66,7 +69,7 @@ public final class DeferredSettings {
                         .addToAnnotations(
                                 USED,
                                 Serialization.asJson(
-                                        remembered.stream().limit(REMEMBERED).toList()))
+                                        remembered.stream().limit(kept).toList()))
                         .endMetadata()
                         .build();
     }

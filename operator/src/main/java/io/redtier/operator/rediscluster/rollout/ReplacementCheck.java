@@ -36,6 +36,11 @@ public record ReplacementCheck(
                 context.getClient());
     }
 
+    /** Returns whether the last check has made a StatefulSet keep its template. */
+    public static boolean hasRejected(StatefulSet set) {
+        return TemplateRollback.annotations(set).containsKey(REJECTED);
+    }
+
     /** Returns why {@code actual} must keep its working template instead of getting that of {@code wanted}. */
     public Optional<String> ofTemplate(StatefulSet wanted, StatefulSet actual) {
         if (isSkipped()

@@ -188,7 +188,7 @@ public final class TemplateRollback {
                 : Integer.parseInt(refused.substring(hash.length() + 1));
     }
 
-    private static Map<String, String> annotations(StatefulSet set) {
+    static Map<String, String> annotations(StatefulSet set) {
         return Optional.ofNullable(set.getMetadata().getAnnotations()).orElse(Map.of());
     }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.fleet.FleetRollouts;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import java.time.Clock;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,8 @@ class MinorUpgradeStepTest {
                   maintenanceWindow: {start: "0 5 * * 0", autoMinorUpgrade: true}
                 """, RedisCluster.class);
 
-        MinorUpgradeStep.Report report = new MinorUpgradeStep(Clock.systemUTC(), Optional.empty())
+        MinorUpgradeStep.Report report = new MinorUpgradeStep(
+                        Clock.systemUTC(), Optional.empty(), new FleetRollouts(new ClusterMemory(), 3, ""))
                 .apply(cluster, Optional.empty(), null, MaintenanceWindow.ALWAYS, null);
 
         assertThat(report.condition().orElseThrow().reason()).isEqualTo("CustomImage");

@@ -29,7 +29,8 @@ class PodTemplatesTest {
                 new RolloutProgress(Optional.empty(), Set.of(first.getMetadata().getName())),
                 "",
                 false);
-        DesiredState closed = new DesiredState(1, RolloutProgress.none(), NodeConfig.initial(cluster), false, false);
+        DesiredState closed =
+                new DesiredState(1, RolloutProgress.none(), NodeConfig.initial(cluster), false, false, Set.of());
         @SuppressWarnings("unchecked")
         Context<RedisCluster> context = only(
                 Context.class,
@@ -39,7 +40,7 @@ class PodTemplatesTest {
                         "managedWorkflowAndDependentResourceContext",
                         only(ManagedWorkflowAndDependentResourceContext.class, Map.of("get", Optional.of(closed)))));
 
-        assertThat(TemplateRollback.waiting(PodTemplates.choose(wanted("mirror/redis"), cluster, context)))
+        assertThat(TemplateRollback.waiting(PodTemplates.choose(wanted("mirror/redis"), "", cluster, context)))
                 .isPresent();
     }
 
