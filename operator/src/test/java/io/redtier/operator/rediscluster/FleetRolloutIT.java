@@ -53,7 +53,7 @@ class FleetRolloutIT {
     @Test
     void aBrokenTemplateStopsAfterThreeRedisClusters() {
         IntStream.range(0, 5).forEach(i -> shops.add(new ClusterUnderTest(kubernetes, "fleet-" + i, SPEC)));
-        shops.forEach(ClusterUnderTest::awaitApplied);
+        shops.forEach(ClusterUnderTest::awaitHealthy);
         List<ClusterUnderTest> first = shops.subList(0, 3);
         ClusterUnderTest windowed = shops.get(3);
         ClusterUnderTest onlyCopy = shops.get(4);
