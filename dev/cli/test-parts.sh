@@ -75,7 +75,7 @@ estimated_parts() {
   echo "$PART_MINUTES real-api test --real-api"
   # An upgrade case first builds an earlier release, and the shop's cases start many JVMs.
   for file in "$ROOT"/dev/kubernetes/cases/*; do
-    if [[ ${file##*/} == upgrade-from-* ]] || grep -q '^use_release \|shop_values' "$file"; then
+    if [[ ${file##*/} =~ ^(upgrade-from-.*|bitnami|fleet-rollout|plugin)$ ]] || grep -q '^use_release \|shop_values' "$file"; then
       echo "${file##*/} 10"
     elif [[ ${file##*/} == large-* || ${file##*/} == maintenance ]]; then
       echo "${file##*/} $PART_MINUTES"
