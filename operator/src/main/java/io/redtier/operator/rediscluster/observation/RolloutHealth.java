@@ -84,6 +84,8 @@ public record RolloutHealth(boolean planned, boolean finishing, Optional<String>
         // These conditions change when the update starts, and when it resumes after a pause, an approval or a window.
         Stream<Instant> starts = Stream.of(Progressing.TYPE, MaintenancePending.TYPE, FleetRolloutPending.TYPE)
                 .flatMap(type -> type.findIn(before).stream())
+                // Getting a place starts the deadline. Losing it, for example after a stall, is no progress.
+                .filter(condition -> !FleetRolloutPending.TYPE.isTrueIn(List.of(condition)))
                 .map(Condition::getLastTransitionTime)
                 .filter(Objects::nonNull)
                 .map(Instant::parse);

@@ -8,7 +8,9 @@ import static io.redtier.operator.rediscluster.ObservedNodes.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.redtier.crds.conditions.FeatureConditions.FleetRolloutPending;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.PlannedStep;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -50,6 +52,7 @@ class StalledRolloutTest {
     private final RedisCluster cluster = Specs.sentinel();
     private List<NodeView> nodes = IN_SYNC;
     private boolean discovered = true;
+    private List<StatusCondition> fleet = List.of();
 
     @BeforeEach
     void form() {
@@ -142,6 +145,18 @@ class StalledRolloutTest {
     }
 
     @Test
+    void anUpdateStaysStalledAfterItHasHaltedTheFleet() {
+        nodes = List.of(primary(0), replica(1, 0, 100), outOfSync(2, 0));
+        RollingPod[] pods = {ready(0, false), ready(1, false), unready(2, true)};
+        fleet = List.of(FleetRolloutPending.ROLLING_OUT.with(""));
+        reconcile(0, pods);
+        fleet = List.of(FleetRolloutPending.FAILED.with(""));
+
+        assertThat(reconcile(601, pods)).isEqualTo("Degraded RolloutStalled");
+        assertThat(reconcile(602, pods)).isEqualTo("Degraded RolloutStalled");
+    }
+
+    @Test
     void aPausedUpdateIsNotStalled() {
         reconcile(0, ready(0, false), ready(1, false), ready(2, true));
         cluster.getSpec().setPaused(true);
@@ -195,7 +210,7 @@ class StalledRolloutTest {
                         Optional.empty(),
                         KubernetesFaults.NONE)
                 .at(cluster, DEADLINE, now);
-        cluster.setStatus(StatusBuilder.assemble(cluster, state, List.of(), List.of(), now));
+        cluster.setStatus(StatusBuilder.assemble(cluster, state, fleet, List.of(), now));
         return cluster.getStatus().getPhase() + " " + degraded().getReason();
     }
 
