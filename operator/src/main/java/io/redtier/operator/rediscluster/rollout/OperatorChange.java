@@ -42,7 +42,10 @@ public final class OperatorChange {
         boolean retryApproved = hash.equals(TemplateRollback.refused(actual))
                 && TemplateRollback.refusal(actual, ClusterSpec.approved(cluster))
                         .isEmpty();
+        // Reverting an edit restores the proven inputs, but pods may already run with that edit.
+        boolean startedByUser = TemplateRollback.isOnTrial(actual) && !isOutstanding(actual);
         return TemplateRollback.hasWorked(actual)
+                && !startedByUser
                 && !hash.equals(TemplateRollback.proven(actual))
                 && !retryApproved
                 && inputs.equals(provenInputs(actual, cluster, inputs));

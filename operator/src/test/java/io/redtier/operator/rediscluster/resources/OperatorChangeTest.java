@@ -76,6 +76,20 @@ class OperatorChangeTest {
     }
 
     @Test
+    void revertingAnEditDuringItsRollingUpdateDoesNotWait() {
+        apply(wanted("redis"));
+        apply(wanted("mirror/redis"));
+        cluster.getSpec().setImage("other:1");
+        apply(wanted("mirror/redis"));
+        cluster.getSpec().setImage(null);
+
+        apply(wanted("mirror/redis"));
+
+        assertThat(OperatorChange.isOutstanding(set)).isFalse();
+        assertThat(waits(wanted("mirror/redis"))).isFalse();
+    }
+
+    @Test
     void aCertificateDoesNotWait() {
         StatefulSet sentinels = SentinelStatefulSet.desired(cluster, "redis", Optional.of("1"));
         set = storedByVersion110(sentinels);
