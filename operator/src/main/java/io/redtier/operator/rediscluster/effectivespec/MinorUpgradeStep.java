@@ -169,9 +169,11 @@ public final class MinorUpgradeStep {
                     VersionUpdated.WAITING_FOR_HEALTH,
                     "the upgrade to " + version + " is waiting for the RedisCluster to become healthy");
         }
-        Optional<String> obstacle = firstOnes
-                .begin(cluster, version, context.getPrimaryCache().list().toList())
-                .or(() -> fleet.beginUpgrade(cluster, context.getPrimaryCache()::list));
+        Optional<String> obstacle = firstOnes.begin(
+                cluster,
+                version,
+                context.getPrimaryCache().list().toList(),
+                () -> fleet.beginUpgrade(cluster, context.getPrimaryCache()::list));
         if (obstacle.isPresent()) {
             return new Report(
                     before,

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Lets one RedisCluster have a version first, and no other one before that has gone well. Thread-safe. */
 public final class CanaryGate {
@@ -26,6 +27,16 @@ public final class CanaryGate {
     /** Why {@code cluster} may not have {@code version} yet; empty if it may begin now, which it is then taken to do. */
     public Optional<String> begin(RedisCluster cluster, String version, Collection<RedisCluster> all) {
         return beginRelease(cluster, VersionCatalogue.release(cluster.getSpec().getServer(), version), all);
+    }
+
+    /** Also asks {@code start} for an obstacle. A RedisCluster that cannot start does not become the canary. */
+    public Optional<String> begin(
+            RedisCluster cluster, String version, Collection<RedisCluster> all, Supplier<Optional<String>> start) {
+        Optional<String> obstacle = begin(cluster, version, all).or(start);
+        if (obstacle.isPresent()) {
+            beginning.values().removeIf(uid -> isOne(cluster, uid));
+        }
+        return obstacle;
     }
 
     private Optional<String> beginRelease(RedisCluster cluster, String version, Collection<RedisCluster> all) {

@@ -6,11 +6,25 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.Server;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CanaryGateTest {
 
     private final CanaryGate firstOnes = new CanaryGate();
+
+    @Test
+    void aRedisClusterThatCannotStartIsNotTheCanary() {
+        RedisCluster one = cluster("one", "");
+        RedisCluster two = cluster("two", "");
+        List<RedisCluster> all = List.of(one, two);
+
+        Optional<String> obstacle = firstOnes.begin(one, "7.2.11", all, () -> Optional.of("no place"));
+
+        assertThat(obstacle).contains("no place");
+        assertThat(firstOnes.begin(two, "7.2.11", all, Optional::empty)).isEmpty();
+        assertThat(firstOnes.begin(one, "7.2.11", all, Optional::empty)).isPresent();
+    }
 
     @Test
     void oneBeginsAndTheOthersWaitForIt() {
