@@ -38,6 +38,55 @@ class RestoreManifestTest {
     }
 
     @Test
+    void recordsNoPassword() throws IOException {
+        String source = "spec: {config: {primaryauth: secret, primaryuser: ann, hz: '20'}}";
+
+        assertThat(SourceSpec.of(YAML.readTree(source))).isEqualTo(YAML.readTree("{config: {hz: '20'}}"));
+    }
+
+    @Test
+    void omitsWhatOnlyExistingRedisClustersMayKeep() throws IOException {
+        RestoreManifest manifest = manifest("""
+                spec: {mode: Standalone, sentinel: {quorum: 2}, config: {min-replicas-to-write: "1"},
+                  persistence: {mode: None, size: 1Gi, storageClassName: fast}}
+                """, "copy");
+
+        String expected = "{mode: Standalone, config: {}, persistence: {mode: None}, restoreFrom: {backup: one}}";
+        assertThat(manifest.object().get("spec")).isEqualTo(YAML.readTree(expected));
+        assertThat(manifest.notes()).singleElement().asString().contains("min-replicas-to-write");
+    }
+
+    @Test
+    void keepsTheWriteGuaranteeOfAnAutoscaledSource() throws IOException {
+        RestoreManifest manifest = manifest("""
+                spec: {mode: Sentinel, replicas: 3, sentinel: {quorum: 2}, config: {min-replicas-to-write: "2"},
+                  autoscaling: {maxReplicas: 5}, persistence: {mode: Snapshot, size: 1Gi}}
+                """, "copy");
+
+        assertThat(manifest.object().toString()).contains("min-replicas-to-write", "quorum", "1Gi");
+        assertThat(manifest.object().at("/spec/autoscaling/minReplicas").asInt())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aCopyTakesNoDnsNameOfItsSource() throws IOException {
+        String source = """
+                spec:
+                  services:
+                    primary: {annotations: {external-dns.alpha.kubernetes.io/hostname: a.example.com, team: web}}
+                  podTemplate:
+                    metadata:
+                      labels: {app: redis}
+                      annotations: {external-dns.alpha.kubernetes.io/internal-hostname: b.example.com}
+                """;
+
+        RestoreManifest copy = manifest(source, "copy");
+        assertThat(copy.object().toString()).contains("team").doesNotContain("example.com");
+        assertThat(String.join(" ", copy.notes())).contains("ExternalDNS", "pod labels");
+        assertThat(manifest(source, "shop").object().toString()).contains("a.example.com", "b.example.com");
+    }
+
+    @Test
     void shortensALongDefaultName() {
         assertThat(RestoreManifest.defaultName("a".repeat(40))).hasSize(40).endsWith("a-restored");
     }

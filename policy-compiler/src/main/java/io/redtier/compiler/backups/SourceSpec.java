@@ -20,6 +20,10 @@ public final class SourceSpec {
     /** Returns the spec of a RedisCluster, with the version and the size that automatic upgrades and autoscaling chose. */
     public static ObjectNode of(JsonNode cluster) {
         ObjectNode spec = cluster.path("spec").deepCopy();
+        // Older RedisClusters may still have these credentials, which the operator ignores.
+        if (spec.get("config") instanceof ObjectNode config) {
+            config.remove(List.of("primaryauth", "primaryuser"));
+        }
         JsonNode update = cluster.at("/status/update");
         if (update.has("version")
                 && update.path("from").equals(spec.get("version"))
