@@ -37,7 +37,8 @@ public record CliTarget(String pod, Role role) {
             return new CliTarget(name + "-0", Role.ANY);
         }
         // The primary of a copy replicates from its source.
-        Role role = cluster.path("spec").has("source") ? Role.ANY : Role.PRIMARY;
+        boolean promoted = cluster.at("/status/source").has("promotedAt");
+        Role role = cluster.path("spec").has("source") && !promoted ? Role.ANY : Role.PRIMARY;
         Optional<String> current =
                 Optional.ofNullable(cluster.at("/status/currentPrimary").textValue());
         return (isSharded(cluster) ? Optional.<String>empty() : current)

@@ -37,6 +37,13 @@ class CliTargetTest {
     }
 
     @Test
+    void thePrimaryOfAPromotedCopyMustBeAPrimary() throws IOException {
+        JsonNode cluster = cluster("mode: Sentinel, source: {}", "currentPrimary: s-1, source: {promotedAt: then}");
+
+        assertThat(CliTarget.primary(cluster, null).role()).isEqualTo(Role.PRIMARY);
+    }
+
+    @Test
     void rejectsWhatTheRedisClusterLacks() throws IOException {
         JsonNode cluster = cluster("mode: Standalone", "");
 
