@@ -1,6 +1,7 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.kubectl.cli.CliArguments;
 import io.redtier.kubectl.cli.CliSession;
 import io.redtier.kubectl.cli.CliSession.Input;
 import io.redtier.kubectl.cli.CliTarget;
@@ -89,8 +90,6 @@ final class CliCommand extends ClusterCommand {
         if (terminal.isOnAllStreams()) {
             return Input.TERMINAL;
         }
-        return command.isEmpty() || (command.get(0).startsWith("-") && !terminal.interactive())
-                ? Input.STREAM
-                : Input.NONE;
+        return CliArguments.mayReadInput(command) ? Input.STREAM : Input.NONE;
     }
 }
