@@ -33,6 +33,8 @@ import picocli.CommandLine.Parameters;
 final class PurgeCommand extends ClusterCommand {
 
     private static final int MAX_TAGS = 100;
+    private static final List<String> NOT_IN_EFFECT =
+            List.of(CachesNotEmptied.UNKNOWN_CACHE.name(), CachesNotEmptied.TAGS_NOT_ENABLED.name());
 
     @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Name of the CachePolicy.")
     private String name;
@@ -77,7 +79,7 @@ final class PurgeCommand extends ClusterCommand {
                     wasTroubled.set(trouble(current).isPresent());
                     return request(Instant.now());
                 },
-                (request, current) -> emptied(current, request.format(), wasTroubled.get()),
+                (request, current) -> emptied(exchange, current, request.format(), wasTroubled.get()),
                 () -> "the purge of " + what + " has not completed yet; see: kubectl redtier explain policy " + name);
         terminal.out().println("purged: " + (tags == null ? "" : tagList() + " in ") + String.join(", ", emptied));
         return ExitCode.OK;
@@ -114,22 +116,30 @@ final class PurgeCommand extends ClusterCommand {
         return (tags.size() == 1 ? "tag " : "tags ") + SafeText.of(String.join(", ", tags));
     }
 
-    private Optional<List<String>> emptied(JsonNode policy, String request, boolean wasTroubled) {
+    private Optional<List<String>> emptied(
+            RequestExchange exchange, JsonNode policy, String request, boolean wasTroubled) {
         Optional<List<String>> done = Optional.ofNullable(
                         StatusReader.read(policy, PolicyStatus.class).getEmptied())
                 .filter(emptied -> request.equals(emptied.getRequest()))
                 .map(EmptiedStatus::getCaches);
         if (done.isEmpty() && !wasTroubled) {
             trouble(policy).ifPresent(why -> {
-                throw new PluginFailure(ExitCode.NOT_WELL, why);
+                if (NOT_IN_EFFECT.contains(why.getReason())) {
+                    // The request would block the purges of the caches that are in effect.
+                    exchange.remove(request);
+                    throw new PluginFailure(
+                            ExitCode.NOT_WELL,
+                            "the purge was canceled, because the cache or its tags are not in effect; see: kubectl"
+                                    + " redtier explain policy " + name);
+                }
+                throw new PluginFailure(ExitCode.NOT_WELL, why.getMessage());
             });
         }
         return done;
     }
 
-    private static Optional<String> trouble(JsonNode policy) {
-        return CachesNotEmptied.TYPE
-                .findIn(StatusReader.read(policy, PolicyStatus.class).getConditions())
-                .map(Condition::getMessage);
+    private static Optional<Condition> trouble(JsonNode policy) {
+        return CachesNotEmptied.TYPE.findIn(
+                StatusReader.read(policy, PolicyStatus.class).getConditions());
     }
 }

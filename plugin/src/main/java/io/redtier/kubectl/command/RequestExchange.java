@@ -53,10 +53,8 @@ final class RequestExchange {
      */
     <R extends Request, A> A ask(
             Function<JsonNode, R> create, BiFunction<R, JsonNode, Optional<A>> answer, Supplier<String> unfinished) {
-        long start = System.nanoTime();
         R request = submit(create);
-        Patience rest = new Patience(patience.timeout().minus(since(start)));
-        A result = await(rest, request, object -> answer.apply(request, object), unfinished);
+        A result = await(patience, request, object -> answer.apply(request, object), unfinished);
         if (!slot.outlivesAnswer()) {
             try {
                 remove(request.format());
@@ -69,6 +67,10 @@ final class RequestExchange {
 
     /** Waits until the annotation is free, and sets it. Never replaces an unfinished change with another one. */
     <R extends Request> R submit(Function<JsonNode, R> create) {
+        if (slot.isInManifest(target)) {
+            terminal.say("warning: the applied manifest contains the annotation " + slot.annotation()
+                    + ", so the next sync can repeat that request; remove it from the manifest");
+        }
         long start = System.nanoTime();
         long unreadSince = start;
         String earlier = "";
@@ -89,7 +91,7 @@ final class RequestExchange {
                 }
                 conflicts++;
             } else if (late || !Sleep.forMillis(Patience.POLL_MILLIS)) {
-                throw blockedBy(value);
+                throw blockedBy(object);
             } else if (!value.equals(earlier)) {
                 terminal.say("waiting for the earlier request " + slot.annotation() + "=" + value);
                 earlier = value;
@@ -134,7 +136,9 @@ final class RequestExchange {
                 + Kubectl.namespace(target) + " " + slot.annotation() + "-";
     }
 
-    private PluginFailure blockedBy(String value) {
+    private PluginFailure blockedBy(JsonNode object) {
+        String value = slot.value(object);
+        slot.obstacle(object).ifPresent(why -> terminal.say("the earlier request is delayed: " + why));
         return new PluginFailure(
                 ExitCode.USAGE,
                 "nothing was requested, because the earlier request " + slot.annotation() + "=" + value

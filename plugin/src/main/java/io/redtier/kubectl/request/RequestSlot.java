@@ -6,6 +6,7 @@ import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.requests.RecordRequest;
+import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
 import io.redtier.runtime.document.TagNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,6 +79,29 @@ public enum RequestSlot {
                         .orElse(State.FREE);
             case RECORD -> isRecording(value, status.path("recording")) ? State.PENDING : State.FREE;
             case FAILOVER -> isSwitchingOver(value, status, now) ? State.PENDING : State.FREE;
+        };
+    }
+
+    /** Returns whether the manifest that was last applied on the client side contains the annotation. */
+    public boolean isInManifest(JsonNode object) {
+        return object.at("/metadata/annotations")
+                .path("kubectl.kubernetes.io/last-applied-configuration")
+                .asText()
+                .contains("\"" + annotation + "\":");
+    }
+
+    /** Returns the operator's explanation of why the request has not finished. */
+    public Optional<String> obstacle(JsonNode object) {
+        return switch (this) {
+            case PURGE ->
+                object.at("/status/conditions")
+                        .valueStream()
+                        .filter(condition -> condition.path("type").asText().equals(CachesNotEmptied.TYPE.name()))
+                        .map(condition -> condition.path("message").asText())
+                        .findFirst();
+            case QUEUE ->
+                Optional.ofNullable(object.at("/status/queueRequest/error").textValue());
+            case QUOTA, RECORD, FAILOVER -> Optional.empty();
         };
     }
 

@@ -81,6 +81,58 @@ class SimultaneousRequestsMockTest extends CommandFixture {
         assertThat(request()).isEqualTo("prices/1");
     }
 
+    @Test
+    void aRejectedPurgeDoesNotBlockLaterOnes() {
+        CompletableFuture<Result> purge = purge("prices", "1m");
+        awaitRequestOtherThan("");
+
+        reportTrouble("UnknownCache");
+
+        assertThat(purge.join().exitCode()).isEqualTo(ExitCode.NOT_WELL);
+        assertThat(request()).isEmpty();
+    }
+
+    @Test
+    void aPurgeThatTheOperatorRetriesStaysAndALaterOneSaysWhy() {
+        CompletableFuture<Result> purge = purge("prices", "1m");
+        String request = awaitRequestOtherThan("");
+
+        reportTrouble("ClusterNotReady");
+
+        assertThat(purge.join().exitCode()).isEqualTo(ExitCode.NOT_WELL);
+        assertThat(purge("products", "1ms").join().err()).contains("nothing was requested", "the cause");
+        assertThat(request()).isEqualTo(request);
+    }
+
+    @Test
+    void anAnsweredRequestFromAManifestCostsAWarningButNotTheTimeout() {
+        String applied = "{\"metadata\": {\"annotations\": {\"redtier.io/empty\": \"prices/1\"}}}";
+        answer("prices/1");
+        client().resource(read(POLICY, CachePolicy.class)).edit(policy -> {
+            policy.getMetadata().getAnnotations().put("redtier.io/empty", "prices/1");
+            policy.getMetadata().getAnnotations().put("kubectl.kubernetes.io/last-applied-configuration", applied);
+            return policy;
+        });
+
+        CompletableFuture<Result> purge = purge("products", "2s");
+        String request = awaitRequestOtherThan("prices/1");
+        Instant submitted = Instant.parse(request.substring("products/".length()));
+
+        Result result = purge.join();
+        assertThat(Duration.between(submitted, Instant.now())).isGreaterThan(Duration.ofSeconds(2));
+        assertThat(result.err()).contains("remove it from the manifest");
+    }
+
+    private static void reportTrouble(String reason) {
+        String status = """
+                status:
+                  conditions:
+                  - {type: CachesNotEmptied, status: "True", reason: REASON, message: the cause,
+                    lastTransitionTime: "2026-01-01T00:00:00Z"}
+                """;
+        report(POLICY + status.replace("REASON", reason), CachePolicy.class);
+    }
+
     private CompletableFuture<Result> purge(String cache, String timeout) {
         return kubectl.start("purge", "catalog", cache, "--yes", "--timeout=" + timeout);
     }
