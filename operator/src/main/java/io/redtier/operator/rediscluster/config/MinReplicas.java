@@ -37,9 +37,10 @@ public record MinReplicas(long toWrite, long maxLag) {
         return Math.floorMod(clusterUid.hashCode(), OWNERS);
     }
 
-    /** Returns the fence that stops writes as soon as one of the connected replicas is promoted. */
+    /** Returns the fence that stops writes as soon as one of the connected replicas is promoted. A stricter one stays. */
     public MinReplicas withSwitchoverFence(long connectedReplicas) {
-        return new MinReplicas(connectedReplicas, maxLag);
+        boolean ignored = maxLag == 0 && !isUnattainable();
+        return enforcing(ignored ? connectedReplicas : Math.max(toWrite, connectedReplicas));
     }
 
     /** Returns the fence of a primary that may have been replaced. A higher value stays, and with it another fence. */

@@ -73,7 +73,7 @@ public class SwitchoverExecutor {
             NodeIdentity.require(primary, step.primary().pod(), step.primary().uid());
             requireCandidate(sentinel.open(), step, credentials);
             long began = System.nanoTime();
-            WriteFence fence = new WriteFence(primary);
+            WriteFence fence = new WriteFence();
             NodeView successor = replace(step, credentials, primary, sentinel, fence, replicas);
             // At once, so that as little as possible is left to do should the operator die.
             primary.replicaof(successor.ip(), RedisPorts.REDIS);

@@ -4,6 +4,8 @@ import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
@@ -19,14 +21,12 @@ final class WriteFence {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private final MinReplicas before;
+    private record Change(MinReplicas before, MinReplicas fence) {}
+
+    private Optional<Change> change = Optional.empty();
     private long pausedAt;
 
     /** @param primary a connection to it, as all parameters of that name */
-    WriteFence(Jedis primary) {
-        this.before = read(primary);
-    }
-
     void pause(Jedis primary) {
         pausedAt = System.nanoTime();
         primary.clientPause(PAUSE.toMillis(), ClientPauseMode.WRITE);
@@ -43,9 +43,13 @@ final class WriteFence {
         long connected = InfoReply.parse(primary.info("replication")).replicas().stream()
                 .filter(InfoReply.Replica::online)
                 .count();
-        primary.configSet(
-                RedisConf.REPLICAS_TO_WRITE,
-                String.valueOf(before.withSwitchoverFence(connected).toWrite()));
+        MinReplicas before = read(primary);
+        MinReplicas fence = before.withSwitchoverFence(connected);
+        // A migration sets and lifts its two directives one after the other, so even half of its fence stays untouched.
+        if (!before.isMigrationFence() && !fence.equals(before)) {
+            change = Optional.of(new Change(before, fence));
+            write(primary, fence);
+        }
     }
 
     /** Raises {@code min-replicas-to-write} until the configuration sync resets it. A higher value stays. */
@@ -64,9 +68,15 @@ final class WriteFence {
         return MinReplicas.of(primary.configGet(RedisConf.REPLICAS_TO_WRITE, RedisConf.REPLICAS_MAX_LAG));
     }
 
-    /** Everything is as it was. */
+    private static void write(Jedis primary, MinReplicas settings) {
+        primary.configSet(Map.of(
+                RedisConf.REPLICAS_TO_WRITE, String.valueOf(settings.toWrite()),
+                RedisConf.REPLICAS_MAX_LAG, String.valueOf(settings.maxLag())));
+    }
+
+    /** Ends the pause, and restores the directives unless another writer has changed them in the meantime. */
     void open(Jedis primary) {
-        primary.configSet(RedisConf.REPLICAS_TO_WRITE, String.valueOf(before.toWrite()));
+        change.filter(own -> own.fence().equals(read(primary))).ifPresent(own -> write(primary, own.before()));
         primary.clientUnpause();
     }
 }

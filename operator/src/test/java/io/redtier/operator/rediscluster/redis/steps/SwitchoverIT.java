@@ -162,7 +162,7 @@ class SwitchoverIT {
         CompletableFuture<Long> written = write();
         try (Jedis primary = connections.redis(pods.ip("shop-0"), credentials);
                 Jedis sentinel = connections.sentinel(pods.ip("shop-sentinel-0"), credentials)) {
-            WriteFence gate = new WriteFence(primary);
+            WriteFence gate = new WriteFence();
             gate.pause(primary);
             await("the replicas catch up")
                     .atMost(PATIENCE)
