@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The shell and the tools with which a test runs the pod scripts. */
@@ -28,16 +28,18 @@ public enum ImageTools {
     private static volatile ImageTools selected = SYSTEM;
     private static Path links;
 
-    /** Selects BusyBox during each test of a class, and of its nested classes. */
-    public static final class WithBusyBox implements BeforeEachCallback, AfterEachCallback {
+    /** Selects BusyBox for a class and its nested classes, including their {@code @BeforeAll} methods. */
+    public static final class WithBusyBox implements BeforeAllCallback, AfterAllCallback {
         @Override
-        public void beforeEach(ExtensionContext context) {
+        public void beforeAll(ExtensionContext context) {
             selected = BUSYBOX;
         }
 
         @Override
-        public void afterEach(ExtensionContext context) {
-            selected = SYSTEM;
+        public void afterAll(ExtensionContext context) {
+            if (!context.getRequiredTestClass().isMemberClass()) {
+                selected = SYSTEM;
+            }
         }
     }
 
