@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.backup.BackupConfig.Destination;
+import io.redtier.testredis.ImageTools;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
@@ -227,6 +229,40 @@ class BackupIT {
                 assertThat(client.auth("after")).isEqualTo("OK");
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theOperatorsScriptVerifiesEveryShard(ImageTools tools) throws Exception {
+        String host = RestorePod.address();
+        ProcessBuilder builder = new ProcessBuilder(
+                        tools.shell(),
+                        RestorePod.SCRIPTS.resolve("verify-backup.sh").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("verify.log").toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "PATH", tools.path(System.getenv("PATH")),
+                        "REDTIER_CONFIG", RestorePod.SCRIPTS.toString(),
+                        "REDTIER_DATA", directory.toString(),
+                        "REDTIER_RUN", directory.toString(),
+                        "STORE", host,
+                        "SHARDS", "2",
+                        "CLUSTER_UID", "cluster",
+                        "POD_UID", "pod"));
+        Map<String, String> job = environment(folder(directory.resolve("volume")), "shop/cache/one", List.of(), host);
+        Process script = builder.start();
+        try {
+            assertThat(CompletableFuture.supplyAsync(() -> Backup.run("backup", job)))
+                    .succeedsWithin(PATIENCE)
+                    .isEqualTo(0);
+        } finally {
+            List<ProcessHandle> children = script.descendants().toList();
+            script.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+
+        assertThat(MAPPER.readTree(lastWords()).path("keys").asLong()).isEqualTo(KEYS + 2 + 20);
     }
 
     private static Destination folder(Path path) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class RestorePod {
     static final ObjectMapper MAPPER = new ObjectMapper();
     static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Path SCRIPTS =
+    static final Path SCRIPTS =
             Path.of("../operator/src/main/resources/redtier/rediscluster").toAbsolutePath();
 
     private final Path pod;
@@ -61,7 +61,7 @@ final class RestorePod {
                         "POD_UID",
                         "pod"));
         builder.environment()
-                .compute("PATH", (name, path) -> ImageTools.selected().path(path));
+                .compute("PATH", (name, value) -> ImageTools.selected().path(value));
         Process script = builder.start();
         try {
             return result(status);
