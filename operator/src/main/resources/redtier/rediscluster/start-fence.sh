@@ -1,10 +1,12 @@
 # Starts fence.sh and stale-data.sh; sourced by start-redis.sh and probe.sh, POSIX sh. The probe starts them in a running pod, when
 # the spec turns the fence on or the operator has been upgraded.
 
-# is_started NAME
+# is_started NAME: a script that start-redis.sh started is a child of Redis, and remains a zombie if it is killed.
 is_started() {
   read_line "$run/$1.pid"
-  [ -n "$line" ] && kill -0 "$line" 2>/dev/null
+  [ -n "$line" ] && kill -0 "$line" 2>/dev/null || return 1
+  read_line "/proc/$line/stat"
+  case $line in *") Z "*) return 1 ;; esac
 }
 
 start_fence() {
