@@ -242,14 +242,22 @@ class BackupIT {
                 .redirectOutput(directory.resolve("verify.log").toFile());
         builder.environment()
                 .putAll(Map.of(
-                        "PATH", tools.path(System.getenv("PATH")),
-                        "REDTIER_CONFIG", RestorePod.SCRIPTS.toString(),
-                        "REDTIER_DATA", directory.toString(),
-                        "REDTIER_RUN", directory.toString(),
-                        "STORE", host,
-                        "SHARDS", "2",
-                        "CLUSTER_UID", "cluster",
-                        "POD_UID", "pod"));
+                        "PATH",
+                        tools.path(System.getenv("PATH")),
+                        "REDTIER_CONFIG",
+                        RestorePod.SCRIPTS.toString(),
+                        "REDTIER_DATA",
+                        directory.toString(),
+                        "REDTIER_RUN",
+                        directory.toString(),
+                        "STORE",
+                        host,
+                        "SHARDS",
+                        "2",
+                        "CLUSTER_UID",
+                        "cluster",
+                        "POD_UID",
+                        "pod"));
         Map<String, String> job = environment(folder(directory.resolve("volume")), "shop/cache/one", List.of(), host);
         Process script = builder.start();
         try {

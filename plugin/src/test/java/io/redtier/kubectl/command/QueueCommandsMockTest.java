@@ -98,7 +98,9 @@ class QueueCommandsMockTest extends CommandFixture {
                         .err())
                 .contains("the operator continues it");
 
-        assertThat(exitsWith(2, "queue", "dead", "mail", "mails", "--timeout=1ms").err()).contains("has not finished");
+        assertThat(exitsWith(2, "queue", "dead", "mail", "mails", "--timeout=1ms")
+                        .err())
+                .contains("has not finished");
         assertThat(annotation()).startsWith("retry-all/");
     }
 
