@@ -75,6 +75,7 @@ nav:
       - tracing.md
       - performance.md
       - versions.md
+      - Versions 0.x: upgrade-0x.md
       - changelog.md
   - Contribute:
       - contributing.md
