@@ -20,10 +20,10 @@ compile_into() { "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -d "$TOOLS/$1/classes" -cp
 # has_client FILE: whether the library of this program is there
 has_client() {
   case "$1" in
-    celery_app.py) [ -d "$TOOLS/celery" ] ;;
+    celery_app.py | tasks.py) [ -d "$TOOLS/celery" ] ;;
     *.properties) [ -d "$TOOLS/spring-clients" ] ;;
     *.py) [ -d "$TOOLS/redis-py" ] ;;
-    *.js) [ -d "$TOOLS/node-clients" ] ;;
+    *.js | *.mjs) [ -d "$TOOLS/node-clients" ] ;;
     *.java) [ -d "$TOOLS/java-clients" ] ;;
     *.php) [ -x "$TOOLS/phpredis/php" ] ;;
   esac
