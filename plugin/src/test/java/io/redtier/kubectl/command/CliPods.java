@@ -58,7 +58,7 @@ record CliPods(KubernetesClient client) {
                       image: %4$s
                       command: [sh, -c, 'cd /tmp; touch conf; exec redis-server conf --bind $POD_IP --bind-source-addr $POD_IP --protected-mode no %5$s']
                       env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
-                      readinessProbe: {tcpSocket: {port: %6$d}, periodSeconds: 1}
+                      readinessProbe: {tcpSocket: {port: %6$s}, periodSeconds: 1}
                       volumeMounts:
                         - {name: files, mountPath: /etc/redtier/config}
                         - {name: files, mountPath: /etc/redtier/auth}
