@@ -63,11 +63,11 @@ class ConnectionCacheIT {
             awaitBoth(pods, credentials);
 
             try (Jedis redis = connections.redis(pods.ip(REDIS), credentials)) {
-                assertThat(redis.clientList().lines()).hasSize(2);
+                assertThat(connected(redis)).hasSize(2);
                 observer.disconnect(credentials.clusterUid());
-                await("nobody else is connected")
+                await("the observer is disconnected")
                         .atMost(Duration.ofSeconds(30))
-                        .until(() -> redis.clientList().lines().count() == 1);
+                        .until(() -> connected(redis).size() == 1);
             }
         } finally {
             observer.stop();
