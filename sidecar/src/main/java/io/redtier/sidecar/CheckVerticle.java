@@ -68,7 +68,11 @@ final class CheckVerticle extends AbstractVerticle {
         Future.all(
                         Listeners.listen(http, config.httpPort() == 0 ? -1 : config.httpPort(), config.listenHost()),
                         Listeners.listen(grpc, config.grpcPort() == 0 ? -2 : config.grpcPort(), config.listenHost()))
-                .<Void>mapEmpty()
+                .<Void>map(listening -> {
+                    shedding.guard(http);
+                    shedding.guard(grpc);
+                    return null;
+                })
                 .onComplete(started);
     }
 

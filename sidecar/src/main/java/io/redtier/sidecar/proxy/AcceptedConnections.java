@@ -3,27 +3,41 @@ package io.redtier.sidecar.proxy;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.PromiseCombiner;
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.impl.TCPServerBase;
 import java.lang.reflect.Field;
-import java.util.function.Predicate;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
-/** Filters connections as soon as they are accepted. Vert.x reports a connection only after its first request head. */
+/**
+ * Passes accepted connections to the event loops as the {@link ConnectionQueue} and the memory budget allow. Vert.x reports a
+ * connection only after its first request head, which is too late for both. For the thread that accepts connections.
+ */
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
-    private final Predicate<Channel> allowed;
+    private final LoadShedding shedding;
+    private final MemoryBudget memory;
+    private final ConnectionQueue<Channel> queue = new ConnectionQueue<>();
+    private final Set<EventLoop> loops = new HashSet<>();
 
-    private AcceptedConnections(Predicate<Channel> allowed) {
-        this.allowed = allowed;
+    AcceptedConnections(LoadShedding shedding, MemoryBudget memory) {
+        this.shedding = shedding;
+        this.memory = memory;
     }
 
-    /** Installs the filter on a listening server. Of the servers that share a port, only the first has the socket. */
-    static void filter(HttpServer server, Predicate<Channel> allowed) {
+    /** Installs this handler on a listening server. Of the servers that share a port, only the first has the socket. */
+    void install(HttpServer server) {
         try {
             Field field = TCPServerBase.class.getDeclaredField("bindFuture");
             field.setAccessible(true);
             if (field.get(server) instanceof Future<?> bound && bound.result() instanceof Channel socket) {
-                socket.pipeline().addFirst(new AcceptedConnections(allowed));
+                socket.pipeline().addFirst(this);
             }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Vert.x does not expose its server socket", e);
@@ -32,11 +46,70 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        Channel connection = (Channel) message;
-        if (allowed.test(connection)) {
-            context.fireChannelRead(connection);
-        } else {
-            connection.unsafe().closeForcibly();
+        queue.add((Channel) message, System.nanoTime());
+        memory.reserve(ConnectionMemory.BYTES);
+        if (memory.free(Priority.CONNECTION) < 0) {
+            if (queue.isBehind(System.nanoTime())) {
+                shedding.recordLackOfCpu();
+            } else {
+                shedding.recordShedConnection();
+            }
+            close(queue.oldest());
         }
+        passOn(context);
+    }
+
+    private void passOn(ChannelHandlerContext context) {
+        long now = System.nanoTime();
+        for (Channel expired = queue.expired(now); expired != null; expired = queue.expired(now)) {
+            shedding.recordLackOfCpu();
+            close(expired);
+        }
+        for (Channel connection = queue.next(now); connection != null; connection = queue.next(now)) {
+            memory.release(ConnectionMemory.BYTES);
+            if (shedding.tryOpen(connection)) {
+                context.fireChannelRead(connection);
+                loops.add(connection.eventLoop());
+            } else {
+                connection.unsafe().closeForcibly();
+            }
+            if (queue.isBatchFull()) {
+                awaitBatch(context);
+            }
+        }
+    }
+
+    private void awaitBatch(ChannelHandlerContext context) {
+        long started = System.nanoTime();
+        PromiseCombiner all = new PromiseCombiner(context.executor());
+        for (EventLoop loop : loops) {
+            all.add(nextPoll(loop));
+        }
+        all.finish(context.executor().<Void>newPromise().addListener(served -> {
+            queue.batchServed(System.nanoTime() - started);
+            passOn(context);
+        }));
+    }
+
+    /** The task follows the registration of the new connections, and the scheduled task follows their first read. */
+    private static io.netty.util.concurrent.Future<Void> nextPoll(EventLoop loop) {
+        Promise<Void> polled = loop.newPromise();
+        loop.execute(() -> {
+            var unused = loop.schedule(() -> polled.trySuccess(null), 0, TimeUnit.NANOSECONDS);
+        });
+        return polled;
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        for (Channel connection = queue.oldest(); connection != null; connection = queue.oldest()) {
+            close(connection);
+        }
+        context.fireChannelInactive();
+    }
+
+    private void close(Channel waiting) {
+        memory.release(ConnectionMemory.BYTES);
+        waiting.unsafe().closeForcibly();
     }
 }

@@ -12,6 +12,7 @@ import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sheds the load that exceeds the {@link LoadLimits}, so that the container is not OOM-killed. Thread-safe. */
+/** Sheds the load that exceeds the {@link LoadLimits} or the CPU, so that the container keeps serving. Thread-safe. */
 public final class LoadShedding {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadShedding.class);
@@ -39,6 +40,7 @@ public final class LoadShedding {
     private final LargeHeadBudget largeHeads;
     private final MemoryBudget memory;
     private final Counter shedStalled;
+    private final Counter shedForCpu;
     private final AtomicInteger uploads = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_INTERVAL);
@@ -66,6 +68,7 @@ public final class LoadShedding {
         this.shedRequests = meters.counter(METRIC, "limit", "requests");
         this.shedStalled = meters.counter(METRIC, "limit", "stalled");
         this.shedUploads = meters.counter(METRIC, "limit", "uploads");
+        this.shedForCpu = meters.counter(METRIC, "limit", "cpu");
         this.stalled = new StalledConnections(limits.stalled(), memory, this::recordStalledClient);
     }
 
@@ -74,7 +77,20 @@ public final class LoadShedding {
         record(shedStalled, limits.stalled(), "connections that do not read their data");
     }
 
-    private void recordShedConnection() {
+    /** Makes a listening server take new connections only as fast as it can serve them, and only while they fit. */
+    public void guard(HttpServer listening) {
+        new AcceptedConnections(this, memory).install(listening);
+    }
+
+    void recordLackOfCpu() {
+        shedForCpu.increment();
+        if (isWarningDue()) {
+            LOG.warn("closing new connections because they arrive faster than this container can serve them;"
+                    + " raise its CPU request and limit, or add replicas");
+        }
+    }
+
+    void recordShedConnection() {
         record(shedConnections, limits.connections(), "client connections");
     }
 
@@ -173,10 +189,14 @@ public final class LoadShedding {
 
     private void record(Counter counter, int limit, String what) {
         counter.increment();
-        long last = warnedAt.get();
-        long now = System.nanoTime();
-        if (now - last >= WARNING_INTERVAL && warnedAt.compareAndSet(last, now)) {
+        if (isWarningDue()) {
             LOG.warn(warning, limit, what);
         }
+    }
+
+    private boolean isWarningDue() {
+        long last = warnedAt.get();
+        long now = System.nanoTime();
+        return now - last >= WARNING_INTERVAL && warnedAt.compareAndSet(last, now);
     }
 }

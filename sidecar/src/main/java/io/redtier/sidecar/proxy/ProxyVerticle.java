@@ -106,7 +106,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         Listeners.listen(
                         watched, config.listenPort() == 0 ? SHARED_FREE_PORT : config.listenPort(), config.listenHost())
                 .<Void>map(listening -> {
-                    AcceptedConnections.filter(listening, shedding::tryOpen);
+                    shedding.guard(listening);
                     return null;
                 })
                 .onComplete(started);

@@ -1,0 +1,107 @@
+package io.redtier.sidecar.proxy;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.sidecar.memory.MemoryBudget;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Connections arrive while the event loop gets no CPU. The scenario cpu-quota does this with a real quota. */
+class AcceptedConnectionsIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** As many as fit into the budget. */
+    private static final int CONNECTIONS = 140;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final MemoryBudget memory = new MemoryBudget(160L * ConnectionMemory.BYTES);
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final CompletableFuture<Void> cpu = new CompletableFuture<>();
+    private final List<String> served = new CopyOnWriteArrayList<>();
+    private final List<Socket> clients = new ArrayList<>();
+    private HttpServer server;
+
+    @BeforeEach
+    void fallBehind() throws IOException {
+        server = vertx.createHttpServer().requestHandler(request -> {
+            served.add(request.path());
+            cpu.join();
+            request.response().end();
+        });
+        server.listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join();
+        new LoadShedding(new LoadLimits(1000, 1000, 1000, 1000), memory, () -> 0, meters).guard(server);
+        send("/first");
+        await().atMost(PATIENCE).until(() -> !served.isEmpty());
+        while (clients.size() < CONNECTIONS - 1) {
+            send("/old");
+        }
+        await().atMost(PATIENCE).during(Duration.ofMillis(1100)).until(this::allAreAccepted);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cpu.complete(null);
+        closeClients();
+        vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    @Test
+    void aNewClientOvertakesTheBacklogAndAllAreServed() throws IOException {
+        send("/new");
+        await().atMost(PATIENCE).until(this::allAreAccepted);
+
+        cpu.complete(null);
+
+        await().atMost(PATIENCE).until(() -> served.size() == CONNECTIONS);
+        assertThat(served.indexOf("/new")).isBetween(1, 50);
+        assertThat(shed()).isZero();
+    }
+
+    @Test
+    void newClientsReplaceTheOldestInAFullBudget() throws IOException {
+        for (int i = 0; i < 11; i++) {
+            send("/new");
+        }
+        await().atMost(PATIENCE).until(() -> shed() == 10);
+
+        cpu.complete(null);
+
+        await().atMost(PATIENCE).until(() -> served.size() == CONNECTIONS);
+        assertThat(served).filteredOn("/new"::equals).hasSize(11);
+        closeClients();
+        await().atMost(PATIENCE).until(() -> memory.used() == 0);
+    }
+
+    private boolean allAreAccepted() {
+        return memory.used() == (long) clients.size() * ConnectionMemory.BYTES;
+    }
+
+    private double shed() {
+        return meters.counter("redtier.sidecar.shed", "limit", "cpu").count();
+    }
+
+    private void send(String path) throws IOException {
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), server.actualPort());
+        clients.add(client);
+        client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: app\r\n\r\n").getBytes(US_ASCII));
+    }
+
+    private void closeClients() throws IOException {
+        for (Socket client : clients) {
+            client.close();
+        }
+    }
+}
