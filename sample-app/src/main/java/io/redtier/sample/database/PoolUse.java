@@ -6,10 +6,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.smallrye.health.api.AsyncHealthCheck;
+import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.util.List;
-import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
@@ -20,7 +21,7 @@ import org.eclipse.microprofile.health.Readiness;
  */
 @Readiness
 @Singleton
-class PoolUse implements HealthCheck, MeterBinder {
+class PoolUse implements AsyncHealthCheck, MeterBinder {
     private static final double HIGH = 0.8;
 
     private final AgroalDataSource pool;
@@ -60,8 +61,13 @@ class PoolUse implements HealthCheck, MeterBinder {
         gauges.forEach(meters::remove);
     }
 
+    /** Runs on the event loop. A blocking check would wait behind all requests for a worker thread. */
     @Override
-    public HealthCheckResponse call() {
+    public Uni<HealthCheckResponse> call() {
+        return Uni.createFrom().item(this::response);
+    }
+
+    private HealthCheckResponse response() {
         return HealthCheckResponse.named("database")
                 .withData("connections", pool.getMetrics().activeCount())
                 .withData("limit", limit())

@@ -33,7 +33,11 @@ class RedtierHealthCheckTest {
             try (Redtier redtier = Redtier.builder()
                     .document(PolicyDocuments.read(document.getBytes(UTF_8)))
                     .build()) {
-                return new RedtierHealthCheck(redtier).call().getStatus();
+                return new RedtierHealthCheck(redtier)
+                        .call()
+                        .await()
+                        .indefinitely()
+                        .getStatus();
             }
         }
     }
