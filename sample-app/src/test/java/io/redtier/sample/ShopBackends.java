@@ -30,6 +30,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
     /** For all others a server that is slow on a busy machine is no outage. */
     private static final Map<String, String> PATIENCE = Map.of(
             "shop.answer-time-limit", "2m",
+            "shop.overload-after", "2m",
             "redtier.command-timeout", "10s",
             "quarkus.datasource.jdbc.acquisition-timeout", "20s",
             "quarkus.datasource.jdbc.validation-query-timeout", "20s");

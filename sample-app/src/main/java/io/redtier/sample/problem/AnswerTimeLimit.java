@@ -20,8 +20,8 @@ import org.jboss.resteasy.reactive.server.ServerResponseFilter;
  * begun goes on, and so does an answer that has begun, such as a stream of events.
  */
 public class AnswerTimeLimit {
-    /** After the correlation id, before all else. */
-    private static final int SECOND = 999;
+    /** After the correlation id and {@link OverloadFilter}, before all else. */
+    private static final int PRIORITY = 999;
 
     private static final String ANSWER = AnswerTimeLimit.class.getName();
     private static final int UNAVAILABLE = 503;
@@ -36,7 +36,7 @@ public class AnswerTimeLimit {
     }
 
     void register(@Observes Filters filters) {
-        filters.register(this::watch, SECOND);
+        filters.register(this::watch, PRIORITY);
     }
 
     // Not Vert.x' TimeoutHandler: Quarkus answers its failures without a word, and streams would be late, too.

@@ -6,7 +6,7 @@ import jakarta.enterprise.event.Observes;
 
 /** Gives each request its id before anything else answers it, and each answer, too. */
 public class CorrelationIds {
-    private static final int FIRST = 1000;
+    private static final int FIRST = 1001;
 
     void register(@Observes Filters filters) {
         filters.register(
