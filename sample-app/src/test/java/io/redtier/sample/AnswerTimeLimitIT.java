@@ -18,6 +18,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
         value = ShopBackends.class,
         initArgs = {
             @ResourceArg(name = "shop.answer-time-limit", value = "2s"),
+            @ResourceArg(name = "shop.overload-after", value = "1s"),
             @ResourceArg(name = "quarkus.datasource.jdbc.acquisition-timeout", value = "60s")
         })
 class AnswerTimeLimitIT {
@@ -40,6 +43,33 @@ class AnswerTimeLimitIT {
     Database database;
 
     PoolingProxy proxy;
+
+    @Test
+    void anOverloadIsRejectedAndTheShopStaysReady() throws Exception {
+        assumeInstalled(PoolingProxy.isInstalled(), "no PgBouncer here; ./redtier test fetches it on Debian");
+        ShopBackends.awaitConnected();
+        proxy.freeze();
+        try {
+            AtomicInteger users = new AtomicInteger();
+            Function<String, Response> read = path -> given().header("X-User-Id", "crowd-" + users.incrementAndGet())
+                    .header("Connection", "close")
+                    .get(path);
+            await("the queue is long").atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                            ConcurrentCalls.of(Collections.nCopies(100, "/api/v1/payments/unknown"), read::apply))
+                    .anySatisfy(answer -> answer.then()
+                            .statusCode(503)
+                            .header("Retry-After", "1")
+                            .body("title", equalTo("Overloaded"))));
+
+            given().get("/q/health/ready").then().statusCode(200);
+        } finally {
+            proxy.thaw();
+        }
+        await("the backlog is processed")
+                .atMost(Duration.ofMinutes(2))
+                .during(Duration.ofSeconds(2))
+                .until(() -> given().get("/q/metrics").asString().contains("uri=\"/overloaded\""));
+    }
 
     @Test
     void whoeverWaitsIsToldInTimeEvenWithoutAThread() throws Exception {

@@ -48,6 +48,8 @@ public class OverloadFilter {
         boolean management = String.valueOf(request.request().path()).startsWith("/q/");
         Verdict verdict = management ? Verdict.ADMIT : backlog.arrive(System.nanoTime());
         if (verdict == Verdict.REJECT) {
+            // No endpoint has matched yet, and each distinct path would become a series of the HTTP metrics.
+            Vertx.currentContext().putLocal("UrlPathTemplate", "/overloaded");
             // Discards the body, so that the connection can take the next request.
             request.request().resume();
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
