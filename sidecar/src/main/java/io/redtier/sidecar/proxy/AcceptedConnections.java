@@ -46,15 +46,21 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        queue.add((Channel) message, System.nanoTime());
+        long now = System.nanoTime();
+        queue.add((Channel) message, now);
         memory.reserve(ConnectionMemory.BYTES);
         if (memory.free(Priority.CONNECTION) < 0) {
-            if (queue.isBehind(System.nanoTime())) {
+            if (queue.isBehind(now)) {
                 shedding.recordLackOfCpu();
             } else {
                 shedding.recordShedConnection();
             }
-            close(queue.oldest());
+            close(queue.displace());
+        }
+        // The connections that are served need room to grow, as for HTTP/2.
+        while (queue.isOverloaded() && queue.isBehind(now) && memory.free(Priority.BACKLOG) < 0) {
+            shedding.recordLackOfCpu();
+            close(queue.displace());
         }
         passOn(context);
     }
@@ -66,12 +72,11 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
             close(expired);
         }
         for (Channel connection = queue.next(now); connection != null; connection = queue.next(now)) {
-            memory.release(ConnectionMemory.BYTES);
-            if (shedding.tryOpen(connection)) {
+            if (shedding.tryOpen(connection, true)) {
                 context.fireChannelRead(connection);
                 loops.add(connection.eventLoop());
             } else {
-                connection.unsafe().closeForcibly();
+                close(connection);
             }
             if (queue.isBatchFull()) {
                 awaitBatch(context);

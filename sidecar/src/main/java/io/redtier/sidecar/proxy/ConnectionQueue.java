@@ -5,15 +5,17 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when accepted connections go to the event loops. They go in batches, and a batch is smaller if the event loops took
- * long for the previous one. Without this, event loops that lack CPU fall so far behind that they serve only clients that have
- * already left. Times are those of {@link System#nanoTime}. Not thread-safe.
+ * Decides when accepted connections go to the event loops. They go in batches, which shrink while the event loops are slow and
+ * connections keep arriving. Without this, event loops that lack CPU fall so far behind that they serve only clients that have
+ * already left. A burst is served completely. Times are those of {@link System#nanoTime}. Not thread-safe.
  *
  * @param <C> a connection
  */
 final class ConnectionQueue<C> {
     /** Bounds how long an overload has an effect after its end. */
     private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(10);
+    /** A queue that still grows after this time is an overload, not a burst. */
+    private static final long MAX_BURST = TimeUnit.SECONDS.toNanos(5);
     /** With a longer wait, the newest connection goes first, because its client is the most likely to be still there. */
     private static final long ORDERED_WAIT = TimeUnit.SECONDS.toNanos(1);
     /** Several periods of a CPU quota. A request needs two or three passes of its event loop. */
@@ -27,9 +29,21 @@ final class ConnectionQueue<C> {
     private final Deque<Waiting<C>> waiting = new ArrayDeque<>();
     private int batch = USUAL_BATCH;
     private int room = batch;
+    private int arrivals;
+    private long lastEmpty;
+    private int longest;
+    private boolean overloaded;
 
     void add(C connection, long now) {
+        if (waiting.isEmpty()) {
+            lastEmpty = now;
+            longest = 0;
+            overloaded = false;
+        }
         waiting.add(new Waiting<>(connection, now));
+        arrivals++;
+        overloaded |= now - lastEmpty > MAX_BURST && waiting.size() > longest;
+        longest = Math.max(longest, waiting.size());
     }
 
     /** Removes the next connection to serve. Returns null if none waits, or if the batch is full. */
@@ -46,6 +60,17 @@ final class ConnectionQueue<C> {
         return hasWaited(ORDERED_WAIT, now);
     }
 
+    /** Removes the oldest connection, whose memory a newer one needs. A queue that is cut off counts as growing. */
+    C displace() {
+        C oldest = oldest();
+        longest = waiting.size();
+        return oldest;
+    }
+
+    boolean isOverloaded() {
+        return overloaded && !waiting.isEmpty();
+    }
+
     boolean isBatchFull() {
         return room == 0;
     }
@@ -53,13 +78,15 @@ final class ConnectionQueue<C> {
     /** Starts the next batch. It is never empty, so that busy connections cannot keep all new ones out. */
     void batchServed(long nanos) {
         int wanted = Math.min(MAX_BATCH, Math.max(USUAL_BATCH, waiting.size()));
-        batch = nanos > SLOW_BATCH ? Math.max(1, batch / 4) : Math.min(2 * batch, wanted);
+        boolean shrinks = nanos > SLOW_BATCH && (isOverloaded() || arrivals > batch);
+        arrivals = 0;
+        batch = shrinks ? Math.max(1, batch / 4) : Math.min(2 * batch, wanted);
         room = batch;
     }
 
-    /** Removes a connection that has waited too long, or returns null. */
+    /** Removes a connection that has waited too long in an overload, or returns null. */
     C expired(long now) {
-        return hasWaited(MAX_WAIT, now) ? oldest() : null;
+        return overloaded && hasWaited(MAX_WAIT, now) ? oldest() : null;
     }
 
     /** Removes the connection that has waited the longest, or returns null. */

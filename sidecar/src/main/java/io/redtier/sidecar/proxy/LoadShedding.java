@@ -94,10 +94,14 @@ public final class LoadShedding {
         record(shedConnections, limits.connections(), "client connections");
     }
 
-    /** Counts a new client connection until it closes; false if there is no room for it. */
-    boolean tryOpen(Channel channel) {
+    /**
+     * Counts a new client connection until it closes; false if there is no room for it.
+     *
+     * @param hasMemory whether to take over the caller's reservation of {@link ConnectionMemory#BYTES}
+     */
+    boolean tryOpen(Channel channel, boolean hasMemory) {
         if (connections.incrementAndGet() > limits.connections()
-                || !memory.tryReserve(ConnectionMemory.BYTES, Priority.CONNECTION)) {
+                || !(hasMemory || memory.tryReserve(ConnectionMemory.BYTES, Priority.CONNECTION))) {
             connections.decrementAndGet();
             recordShedConnection();
             return false;
@@ -116,7 +120,7 @@ public final class LoadShedding {
     /** Counts a new client connection, and closes it if there are too many. */
     public void accept(HttpConnection connection) {
         Channel channel = ((ConnectionBase) connection).channel();
-        if (channel.pipeline().get(ConnectionMemory.class) == null && !tryOpen(channel)) {
+        if (channel.pipeline().get(ConnectionMemory.class) == null && !tryOpen(channel, false)) {
             connection.close();
         } else {
             channel.pipeline().get(ConnectionMemory.class).established(channel.pipeline());

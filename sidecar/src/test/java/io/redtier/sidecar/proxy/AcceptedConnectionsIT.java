@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.sidecar.memory.MemoryBudget;
+import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.impl.VertxInternal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,11 +26,10 @@ import org.junit.jupiter.api.Test;
 /** Connections arrive while the event loop gets no CPU. The scenario cpu-quota does this with a real quota. */
 class AcceptedConnectionsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** As many as fit into the budget. */
     private static final int CONNECTIONS = 140;
 
     private final Vertx vertx = Vertx.vertx();
-    private final MemoryBudget memory = new MemoryBudget(160L * ConnectionMemory.BYTES);
+    private final MemoryBudget memory = new MemoryBudget(32 << 20);
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final CompletableFuture<Void> cpu = new CompletableFuture<>();
     private final List<String> served = new CopyOnWriteArrayList<>();
@@ -43,6 +45,9 @@ class AcceptedConnectionsIT {
         });
         server.listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join();
         new LoadShedding(new LoadLimits(1000, 1000, 1000, 1000), memory, () -> 0, meters).guard(server);
+        // The handler takes effect in the thread that accepts connections.
+        CompletableFuture.runAsync(() -> {}, ((VertxInternal) vertx).getAcceptorEventLoopGroup())
+                .join();
         send("/first");
         await().atMost(PATIENCE).until(() -> !served.isEmpty());
         while (clients.size() < CONNECTIONS - 1) {
@@ -72,17 +77,19 @@ class AcceptedConnectionsIT {
 
     @Test
     void newClientsReplaceTheOldestInAFullBudget() throws IOException {
-        for (int i = 0; i < 11; i++) {
+        long others = memory.free(Priority.CONNECTION);
+        memory.reserve(others);
+        for (int i = 0; i < 10; i++) {
             send("/new");
         }
-        await().atMost(PATIENCE).until(() -> shed() == 10);
+        await().atMost(PATIENCE).until(() -> shed() >= 10);
 
         cpu.complete(null);
 
-        await().atMost(PATIENCE).until(() -> served.size() == CONNECTIONS);
-        assertThat(served).filteredOn("/new"::equals).hasSize(11);
+        await().atMost(PATIENCE).until(() -> served.size() + shed() == clients.size());
+        assertThat(served).filteredOn("/new"::equals).hasSize(10);
         closeClients();
-        await().atMost(PATIENCE).until(() -> memory.used() == 0);
+        await().atMost(PATIENCE).until(() -> memory.used() == others);
     }
 
     private boolean allAreAccepted() {
@@ -90,7 +97,9 @@ class AcceptedConnectionsIT {
     }
 
     private double shed() {
-        return meters.counter("redtier.sidecar.shed", "limit", "cpu").count();
+        return meters.get("redtier.sidecar.shed").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
     }
 
     private void send(String path) throws IOException {

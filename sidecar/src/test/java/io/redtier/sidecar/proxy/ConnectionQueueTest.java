@@ -22,12 +22,23 @@ class ConnectionQueueTest {
     }
 
     @Test
-    void slowEventLoopsGetSmallerBatchesButNeverNone() {
+    void anOverloadGetsSmallerBatchesButNeverNone() {
         add(2000);
         batch(0);
+        IntStream.range(0, 100).forEach(connection -> queue.add(connection, 6 * SECOND));
 
         assertThat(sizes(4, SECOND)).containsExactly(8, 2, 1, 1);
         assertThat(sizes(3, SECOND / 100)).containsExactly(2, 4, 8);
+    }
+
+    @Test
+    void aBurstOnSlowEventLoopsIsNeitherSlowedDownNorDropped() {
+        add(1500);
+        batch(0);
+
+        assertThat(sizes(5, SECOND)).containsExactly(8, 16, 32, 64, 128);
+        queue.add(-1, 20 * SECOND);
+        assertThat(queue.expired(20 * SECOND)).isNull();
     }
 
     @Test
@@ -46,14 +57,17 @@ class ConnectionQueueTest {
     }
 
     @Test
-    void aConnectionExpiresAfterTenSeconds() {
+    void inAnOverloadAConnectionExpiresAfterTenSeconds() {
         queue.add(1, 0);
-        queue.add(2, 5 * SECOND);
+        queue.add(2, 6 * SECOND);
 
         assertThat(queue.expired(9 * SECOND)).isNull();
         assertThat(queue.expired(11 * SECOND)).isEqualTo(1);
         assertThat(queue.expired(11 * SECOND)).isNull();
         assertThat(batch(11 * SECOND)).containsExactly(2);
+
+        queue.add(3, 12 * SECOND);
+        assertThat(queue.expired(60 * SECOND)).as("after the overload").isNull();
     }
 
     private void add(int count) {
