@@ -49,6 +49,7 @@ public final class Sidecar implements AutoCloseable {
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final InFlightRequests inFlightRequests;
     private final MemoryBudget memory;
+    private final BodyMemoryBudget bodies;
     private final CorsMemory corsMemory = new CorsMemory();
     private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
     private final ConnectionReuse connectionReuse = new ConnectionReuse();
@@ -98,10 +99,9 @@ public final class Sidecar implements AutoCloseable {
                 .build();
         cacheRules.connect(redtier);
         memory.shareWith(redtier.nearCacheBudget());
-        this.caching = new ResponseCache(
-                cacheRules,
-                new BodyMemoryBudget(
-                        Runtime.getRuntime().maxMemory() / BODIES_SHARE, memory, shedding::recordStalledClient));
+        this.bodies = new BodyMemoryBudget(
+                Runtime.getRuntime().maxMemory() / BODIES_SHARE, memory, shedding::recordStalledClient);
+        this.caching = new ResponseCache(cacheRules, bodies);
         this.vertx = EventLoops.start();
     }
 
@@ -179,6 +179,10 @@ public final class Sidecar implements AutoCloseable {
 
     MemoryBudget memory() {
         return memory;
+    }
+
+    BodyMemoryBudget bodies() {
+        return bodies;
     }
 
     LocalApi localApi() {

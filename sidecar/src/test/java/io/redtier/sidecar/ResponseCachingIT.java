@@ -70,6 +70,25 @@ class ResponseCachingIT {
     }
 
     @Test
+    void aHitWaitsForMemoryInsteadOfReachingTheApp() throws Exception {
+        origin.answer("/c/waits");
+        world.hit("/c/waits");
+        long asked = origin.asked("/c/waits");
+        long taken = 0;
+        for (long bytes = 1L << 40; bytes > 0; bytes /= 2) {
+            taken += world.sidecar.bodies().tryReserve(bytes) ? bytes : 0;
+        }
+
+        CompletableFuture<HttpResponse<String>> answer = world.client.sendAsync(
+                HttpRequest.newBuilder(world.uri("/c/waits")).build(), BodyHandlers.ofString());
+        Thread.sleep(500);
+        world.sidecar.bodies().release(taken);
+
+        assertThat(status(answer.get(60, TimeUnit.SECONDS))).startsWith("redtier; hit");
+        assertThat(origin.asked("/c/waits")).isEqualTo(asked);
+    }
+
+    @Test
     void otherPathsBypassTheCache() throws Exception {
         origin.answer("/other");
         world.isNotStored("/other");

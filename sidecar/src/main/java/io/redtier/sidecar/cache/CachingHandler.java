@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 final class CachingHandler {
     private static final long MEMORY_PAUSE_MILLIS = 50;
     private static final int MAX_MEMORY_PAUSES = 100;
+    private static final int PAUSES_PER_LOOKUP = 10;
 
     private final CacheContext cacheContext;
     private final CacheResponder cacheResponder;
@@ -91,12 +92,25 @@ final class CachingHandler {
             return missed;
         }
 
-        /** A cache with a load limit waits for memory, because a hit must not take the slot of a load. */
+        /** Waits for memory, because forwarding the hits of a busy sidecar would overload the app too. */
         private void noMemory() {
-            if (cacheRule.policy().loadLimit() == null || isGone() || ++memoryPauses > MAX_MEMORY_PAUSES) {
+            if (isGone()) {
+                return;
+            }
+            if (++memoryPauses > MAX_MEMORY_PAUSES) {
                 bypass("bypass; detail=memory");
             } else {
-                cacheContext.vertx().setTimer(MEMORY_PAUSE_MILLIS, timer -> find());
+                cacheContext.vertx().setTimer(MEMORY_PAUSE_MILLIS, timer -> retry());
+            }
+        }
+
+        /** A lookup costs a round trip, so it is rare while it would probably find no room. */
+        private void retry() {
+            if (memoryPauses % PAUSES_PER_LOOKUP != 0
+                    && cacheContext.bodyMemoryBudget().isScarce()) {
+                noMemory();
+            } else {
+                find();
             }
         }
 
