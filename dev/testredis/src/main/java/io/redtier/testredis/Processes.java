@@ -14,7 +14,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Starts the processes of all servers of this package, and kills those that still run when the JVM exits. */
-final class Processes {
+public final class Processes {
     private static final Set<Process> STARTED = ConcurrentHashMap.newKeySet();
 
     static {
@@ -51,7 +51,7 @@ final class Processes {
     }
 
     /** Sends a signal, such as STOP or CONT. */
-    static void signal(Process process, String name) {
+    public static void signal(Process process, String name) {
         try {
             new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                     .start()

@@ -174,7 +174,7 @@ final class ClientSupervisor implements AutoCloseable {
             if (!healthy.getAsBoolean()) {
                 suspected = true;
             }
-            Transfer.abortOverdue();
+            Transfer.abortOverdue(Duration.ofMillis(INTERVAL_MILLIS));
             periodic.run();
             replaceIfSuspected();
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.ProcessPause;
 import io.redtier.runtime.redis.flow.RoundTripTime;
 import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
@@ -137,11 +138,12 @@ final class Dispatcher {
             // The lane became free before this thread was seen to sleep.
             passMainLaneOn();
         }
-        long turn = System.nanoTime() + sender.maxWait();
+        long now = System.nanoTime();
+        long turn = now + sender.maxWait();
         long end = turn
                 + 2 * Transfer.MAX_TIMEOUTS * timeout.toNanos()
                 + own.timeout(timeout).toNanos();
-        while (!own.await(System.nanoTime() + patience(own))) {
+        for (long due = now + patience(own); !own.await(due); due = now + patience(own)) {
             if (own.isQueued() && take(sideLanes)) {
                 if (own.take()) {
                     sendWithOthers(own, sideLanes::incrementAndGet);
@@ -149,7 +151,10 @@ final class Dispatcher {
                 }
                 sideLanes.incrementAndGet();
             }
-            long now = System.nanoTime();
+            now = System.nanoTime();
+            long pause = ProcessPause.between(due, now);
+            turn += pause;
+            end += pause;
             if (now - turn >= 0 && own.giveUp()) {
                 throw WriteConnections.exhausted();
             }

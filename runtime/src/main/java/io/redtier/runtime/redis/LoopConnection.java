@@ -7,6 +7,7 @@ import io.redtier.runtime.protocol.ReplyDecoder;
 import io.redtier.runtime.redis.Clients.Endpoint;
 import io.redtier.runtime.redis.LoopRoutes.Route;
 import io.redtier.runtime.redis.RoundTrip.Call;
+import io.redtier.runtime.redis.flow.ProcessPause;
 import io.redtier.runtime.redis.flow.SendWindow;
 import io.redtier.runtime.redis.flow.Transfer;
 import java.io.IOException;
@@ -72,6 +73,8 @@ final class LoopConnection implements EventLoop.Receiver {
     private boolean flushScheduled;
     private long lastReceived = System.nanoTime();
     private long lastUse = System.nanoTime();
+    private long checkDue;
+    private long lastPauseEnd = System.nanoTime();
 
     /** Whether nothing has arrived since {@link #check} found an overdue round trip. */
     private boolean silent;
@@ -222,6 +225,7 @@ final class LoopConnection implements EventLoop.Receiver {
     }
 
     private void checkAfter(long nanos) {
+        checkDue = System.nanoTime() + Math.min(nanos, CHECK_NANOS);
         loop.schedule(this::check, Math.min(nanos, CHECK_NANOS));
     }
 
@@ -231,10 +235,13 @@ final class LoopConnection implements EventLoop.Receiver {
             return;
         }
         long now = System.nanoTime();
+        if (ProcessPause.between(checkDue, now) > routes.timeoutNanos()) {
+            lastPauseEnd = now;
+        }
         RoundTrip oldest = inFlight.peek();
         boolean unused = now - lastUse > (state == State.OPENING ? OPEN_NANOS : IDLE_NANOS);
         if (oldest != null) {
-            checkDeadline(now - oldest.started(), now - lastReceived);
+            checkDeadline(now - oldest.started(), now - lastReceived, now - lastPauseEnd);
         } else if (unused || state == State.DRAINING || !routes.isCurrent(route)) {
             close();
         } else {
@@ -242,10 +249,10 @@ final class LoopConnection implements EventLoop.Receiver {
         }
     }
 
-    private void checkDeadline(long age, long sinceReceived) {
+    private void checkDeadline(long age, long sinceReceived, long sincePause) {
         long timeout = routes.timeoutNanos();
         long silence = Math.min(age, sinceReceived);
-        if (silence < timeout && age >= Transfer.MAX_TIMEOUTS * timeout) {
+        if (silence < timeout && Math.min(age, sincePause) >= Transfer.MAX_TIMEOUTS * timeout) {
             closed(new SocketTimeoutException("the reply was too slow; check the network"));
         } else if (silence < timeout) {
             checkAfter(timeout - silence);

@@ -106,16 +106,15 @@ final class NodeConnections {
 
     private void awaitConnection(Semaphore free) {
         long since = System.nanoTime();
-        while (true) {
+        // Unlike the time, the number of attempts does not grow while the process is paused.
+        for (int attempt = 1; ; attempt++) {
             try {
                 WriteConnections.acquire(free, timeoutNanos / 2);
                 return;
             } catch (JedisException e) {
                 // A paused write can hold a single connection without timing out.
                 boolean waits = settings.sharing() && settings.maxConnections() > 1;
-                if (!waits
-                        || lastTimeout - since > 0
-                        || System.nanoTime() - since >= Transfer.MAX_TIMEOUTS * timeoutNanos) {
+                if (!waits || lastTimeout - since > 0 || attempt >= 2 * Transfer.MAX_TIMEOUTS) {
                     throw e;
                 }
             }

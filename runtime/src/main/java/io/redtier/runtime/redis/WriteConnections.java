@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.ProcessPause;
 import java.util.NoSuchElementException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -130,12 +131,17 @@ final class WriteConnections {
         long end = System.nanoTime() + maxWaitNanos;
         boolean interrupted = false;
         boolean acquired = false;
-        while (!acquired && end - System.nanoTime() > 0) {
+        long left = maxWaitNanos;
+        while (!acquired && left > 0) {
             try {
-                acquired = free.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                acquired = free.tryAcquire(left, TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 interrupted = true;
             }
+            long now = System.nanoTime();
+            // After a pause, the threads that have the connections need time to return them.
+            end = ProcessPause.between(end, now) > 0 ? now + maxWaitNanos : end;
+            left = end - now;
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

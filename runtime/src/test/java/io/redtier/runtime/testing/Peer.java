@@ -6,6 +6,7 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -84,6 +86,13 @@ public final class Peer implements AutoCloseable {
         }
     }
 
+    /** Stops all threads of the process for a while. */
+    public void pause(Duration time) throws InterruptedException {
+        Processes.signal(process, "STOP");
+        Thread.sleep(time.toMillis());
+        Processes.signal(process, "CONT");
+    }
+
     /** As {@code kill -9}. */
     public void kill() {
         process.destroyForcibly().onExit().join();
@@ -98,6 +107,10 @@ public final class Peer implements AutoCloseable {
     /** Runs in the second JVM. */
     public static void main(String[] arguments) throws Exception {
         var document = PolicyDocuments.read(Files.readAllBytes(Path.of(arguments[0])));
+        if (arguments[1].equals("busy")) {
+            new BusyCallers().run(document);
+            return;
+        }
         try (Redtier redtier =
                 Instances.patient().document(document).maxConnections(80).build()) {
             Instances.awaitConnected(redtier);

@@ -19,6 +19,7 @@ public final class Transfer {
 
     private static final int PROGRESS_BYTES = 1 << 20;
     private static final Set<Transfer> RUNNING = ConcurrentHashMap.newKeySet();
+    private static long lastCheck = System.nanoTime();
 
     private final Connection connection;
     private final long maxNanos;
@@ -26,6 +27,10 @@ public final class Transfer {
     private long receivedBytes;
     private volatile long deadline;
     private volatile boolean aborted;
+    /** Only {@link #abortOverdue} uses these two. */
+    private boolean extended;
+
+    private long extendedUntil;
 
     private Transfer(Connection connection, long nanos) {
         this.connection = connection;
@@ -91,18 +96,34 @@ public final class Transfer {
         }
     }
 
-    /** Closes the connections of all overdue transfers in this process. Does not block. */
+    /**
+     * Closes the connections of all overdue transfers in this process. Does no I/O.
+     *
+     * @param interval the time between two calls
+     */
     @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the set is concurrent
-    public static void abortOverdue() {
+    public static synchronized void abortOverdue(Duration interval) {
         long now = System.nanoTime();
+        long pause = ProcessPause.between(lastCheck + interval.toNanos(), now);
+        lastCheck = now;
         for (Transfer transfer : RUNNING) {
-            if (now - transfer.deadline > 0 && RUNNING.remove(transfer)) {
+            if (transfer.isOverdue(now, pause) && RUNNING.remove(transfer)) {
                 transfer.aborted = true;
                 // Closing a TLS socket can wait for the node.
                 DaemonThreads.create(transfer::disconnect, "redtier-abort-transfer")
                         .start();
             }
         }
+    }
+
+    /** A transfer gets more time only once, because a check is also late while its thread reconnects. */
+    private boolean isOverdue(long now, long pause) {
+        long until = now + Math.min(pause, maxNanos / 2);
+        if (pause > 0 && !extended && until - deadline > 0) {
+            extended = true;
+            extendedUntil = until;
+        }
+        return now - deadline > 0 && (!extended || now - extendedUntil > 0);
     }
 
     private void disconnect() {
