@@ -112,7 +112,7 @@ jobs:
       - name: Run the part
         run: |
           user=()
-          case $PART in scenario-images | scenario-compose | chaos-*) user=(sudo --preserve-env env "PATH=$PATH") ;; esac
+          case $PART in scenario-images | scenario-compose | scenario-cpu-quota | chaos-*) user=(sudo --preserve-env env "PATH=$PATH") ;; esac
           "${user[@]}" ./redtier test --parts --kind "$PART"
       - if: always()
         run: cat .redtier/parts/records.tsv >>"$GITHUB_STEP_SUMMARY"
