@@ -35,7 +35,7 @@ console.log(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 780 300" width
 <text x="${to + 6}" y="${TOP + 16}">Redis switchover</text>
 <text x="${x(1)}" y="${TOP + 16}">Cold cache</text>
 ${steps(highest, 100).map(rate => `<path d="M${LEFT} ${y(rate)}H${RIGHT}" stroke="#ddd"/><text x="${LEFT - 8}" y="${y(rate) + 4}" text-anchor="end">${rate}</text>`).join('\n')}
-${steps(seconds, 10).map(second => `<text x="${x(second)}" y="${BOTTOM + 22}" text-anchor="middle">${second} s</text>`).join('\n')}
+${steps(seconds, 20).map(second => `<text x="${x(second)}" y="${BOTTOM + 22}" text-anchor="middle">${second} s</text>`).join('\n')}
 ${series(plain, 'Without Redtier', '#b45309')}
 ${series(cached, 'With Redtier', '#1d4ed8')}
 </svg>`);

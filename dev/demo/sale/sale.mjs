@@ -7,7 +7,7 @@ import {query, takeProductQueries} from './database.mjs';
 import {Shop} from './shop.mjs';
 import {arrive, countStatuses} from './traffic.mjs';
 
-const SECONDS = 60;
+const SECONDS = 120;
 const CUSTOMERS = 20_000;
 const PRODUCTS = 1000;
 const FLOODERS = 3;
