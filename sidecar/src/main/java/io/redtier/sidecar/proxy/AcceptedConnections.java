@@ -21,10 +21,13 @@ import java.util.concurrent.TimeUnit;
  * connection only after its first request head, which is too late for both. For the thread that accepts connections.
  */
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
+    private static final int ACCEPTS_PER_TURN = 64;
+
     private final LoadShedding shedding;
     private final MemoryBudget memory;
     private final ConnectionQueue<Channel> queue = new ConnectionQueue<>();
     private final Set<EventLoop> loops = new HashSet<>();
+    private int accepted;
 
     AcceptedConnections(LoadShedding shedding, MemoryBudget memory) {
         this.shedding = shedding;
@@ -63,6 +66,15 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
             close(queue.displace());
         }
         passOn(context);
+        if (++accepted % ACCEPTS_PER_TURN == 0) {
+            yieldToOtherPorts(context.channel());
+        }
+    }
+
+    /** With epoll, this thread would stay with one port for as long as it has a backlog, and never accept a probe. */
+    private static void yieldToOtherPorts(Channel socket) {
+        socket.config().setAutoRead(false);
+        var unused = socket.eventLoop().schedule(() -> socket.config().setAutoRead(true), 0, TimeUnit.NANOSECONDS);
     }
 
     private void passOn(ChannelHandlerContext context) {

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * @param <C> a connection
  */
 final class ConnectionQueue<C> {
-    /** Bounds how long an overload has an effect after its end. */
-    private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(10);
+    /** Bounds how long an overload has an effect after its end. The wait in the kernel's backlog adds to it. */
+    private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(3);
     /** A queue that still grows after this time is an overload, not a burst. */
     private static final long MAX_BURST = TimeUnit.SECONDS.toNanos(5);
     /** With a longer wait, the newest connection goes first, because its client is the most likely to be still there. */

@@ -57,14 +57,14 @@ class ConnectionQueueTest {
     }
 
     @Test
-    void inAnOverloadAConnectionExpiresAfterTenSeconds() {
+    void inAnOverloadAConnectionExpiresAfterThreeSeconds() {
         queue.add(1, 0);
+        assertThat(queue.expired(4 * SECOND)).as("before the overload").isNull();
         queue.add(2, 6 * SECOND);
 
-        assertThat(queue.expired(9 * SECOND)).isNull();
-        assertThat(queue.expired(11 * SECOND)).isEqualTo(1);
-        assertThat(queue.expired(11 * SECOND)).isNull();
-        assertThat(batch(11 * SECOND)).containsExactly(2);
+        assertThat(queue.expired(8 * SECOND)).isEqualTo(1);
+        assertThat(queue.expired(8 * SECOND)).isNull();
+        assertThat(batch(8 * SECOND)).containsExactly(2);
 
         queue.add(3, 12 * SECOND);
         assertThat(queue.expired(60 * SECOND)).as("after the overload").isNull();
