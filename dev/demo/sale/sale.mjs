@@ -5,7 +5,7 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import {promisify} from 'node:util';
 import {query, takeProductQueries} from './database.mjs';
 import {Shop} from './shop.mjs';
-import {arrive, countStatuses} from './traffic.mjs';
+import {arrive, countStatuses, throughput} from './traffic.mjs';
 
 const SECONDS = 120;
 const CUSTOMERS = 20_000;
@@ -20,7 +20,7 @@ const offered = 5 * capacity;
 // The stock lasts beyond the switchover.
 const stock = Math.round(0.75 * BUYING * offered * SECONDS);
 const shop = new Shop(addresses);
-const [{product, euros}] = await query('SELECT max(id)::int + 1 AS product, max(price_cents)::int / 100 + 1 AS euros FROM product_row');
+const [{product, euros}] = await query('SELECT max(id)::int + 2 AS product, max(price_cents)::int / 100 + 1 AS euros FROM product_row');
 
 let seed = 1;
 /** @returns {number} from 0 to 1, with the same sequence in every run */
@@ -58,6 +58,17 @@ async function switchOver() {
   return [requested, performance.now()];
 }
 
+/** Warms up the JVMs, as ordinary traffic would. It uses a product and a flooding client that are not part of the sale. */
+async function warmUp() {
+  const before = new Shop(addresses);
+  await before.publish(product - 1, 20);
+  await throughput(8, 10, async index => {
+    if (index % 20 === 0) await before.buy(index % CUSTOMERS, product - 1, 0);
+    return before.get(index % 5 === 0 ? CUSTOMERS + FLOODERS : index % CUSTOMERS, product - 1);
+  });
+}
+
+await warmUp();
 const early = await arrive(capacity / 2, 5, index => shop.get(index, product));
 await shop.publish(product, stock);
 await takeProductQueries();
