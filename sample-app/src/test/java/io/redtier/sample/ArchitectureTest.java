@@ -35,6 +35,8 @@ class ArchitectureTest {
                     "io.quarkus..",
                     "io.micrometer.core.instrument..",
                     "io.vertx..",
+                    "io.netty.channel..",
+                    "io.smallrye.mutiny..",
                     "io.zonky..",
                     "org.apache.commons.csv..",
                     "org.jboss..",
