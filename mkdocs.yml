@@ -52,6 +52,7 @@ nav:
       - sidecar.md
       - local-api.md
       - advice.md
+      - traffic-peak.md
       - external-redis.md
       - patterns.md
       - Sample app: sample-app.md

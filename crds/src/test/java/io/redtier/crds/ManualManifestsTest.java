@@ -57,6 +57,12 @@ class ManualManifestsTest {
         validate(manifest);
     }
 
+    @Test
+    void theTrafficPeakGuideHasThePoliciesOfTheSale() throws IOException {
+        assertThat(Files.readString(ROOT.resolve("docs/traffic-peak.md")))
+                .contains(Files.readString(ROOT.resolve("dev/demo/sale/policies.yaml")));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/metadata/annotations/redtier.io~1protected, true",
