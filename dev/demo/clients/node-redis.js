@@ -1,6 +1,5 @@
 // node-redis: node node-redis.js service|sentinels|cluster
 const { readFileSync } = require("node:fs");
-const { checkServerIdentity } = require("node:tls");
 const { createClient, createCluster, createSentinel } = require("redis");
 
 // Where the pod has the Secret <cluster>-binding.
@@ -10,18 +9,17 @@ const options = {
   password: binding("password"),
   socket: { tls: true, ca: binding("ca.crt") },
 };
+const sentinel = () => ({ host: binding("sentinel-host"), port: Number(binding("sentinel-port")) });
 
 const create = {
   service: () => createClient({ url: binding("uri"), socket: options.socket }),
 
   sentinels: () => createSentinel({
     name: binding("primary-name"),
-    sentinelRootNodes: [{ host: binding("sentinel-host"), port: Number(binding("sentinel-port")) }],
-    // It also connects to the sentinels' pod addresses, which their certificate lacks.
-    sentinelClientOptions: {
-      ...options,
-      socket: { ...options.socket, checkServerIdentity: (_, peer) => checkServerIdentity(binding("sentinel-host"), peer) },
-    },
+    sentinelRootNodes: [sentinel()],
+    // Always use the Service. After a disconnect, node-redis would try only the sentinels' pod addresses, which may all be gone.
+    nodeAddressMap: (address) => (address.endsWith(`:${sentinel().port}`) ? sentinel() : undefined),
+    sentinelClientOptions: options,
     nodeClientOptions: options,
   }),
 

@@ -106,6 +106,15 @@ switch_over() {
   until_true 90 has_become_replica "$1" "$pod" || untrue "$pod is still a primary"
 }
 
+has_sentinels() { prints 3 field "statefulset/$1-sentinel" .status.readyReplicas; }
+
+# Replaces all sentinels at once, so that no address that a client has learned remains valid.
+replace_sentinels() {
+  did "all sentinels are deleted" k delete pods -l "redtier.io/cluster=$1,redtier.io/component=sentinel"
+  until_true 180 has_sentinels "$1" || untrue "the sentinels of $1 have not returned"
+  until_true 180 is_ready "$1" || untrue "$1 is not Ready with its new sentinels: $(field "rdc/$1" .status.conditions)"
+}
+
 # kill_primary CLUSTER: waits until the container has restarted, and records the pod.
 kill_primary() {
   local pod restarts
@@ -173,6 +182,7 @@ for name in "${CLUSTERS[@]}"; do
   start_clients "$name"
   until_true 240 all_wrote "$name" start || untrue "$name: these do not write: $(missing_clients "$name" start | xargs); $(k logs "clients-$name" | tail -n 30)"
   seen "$name: all $(expected_clients "$name" | wc -l) clients write"
+  [ "$name" != cache ] || replace_sentinels "$name"
   [ "$name" = one ] || operation Switchover switch_over "$name"
   operation Crash crash "$name"
   operation "Crash without operator" crash_without_operator "$name"
