@@ -60,14 +60,19 @@ check_arm64() {
   mapfile -t command < <(podman image inspect "$image" | jq -r '.[0].Config.Entrypoint[]')
   echo "hello from the app" >greeting
   offline python3 -m http.server --bind 127.0.0.1 8081 >app.log 2>&1 9>&- &
+  # The entrypoint is a shell script, and the emulator does not follow it into the programs that it starts.
+  printf '%s\n' '#!/qemu /bin/sh' 'exec /qemu /usr/bin/java "$@"' >emulated-java
+  chmod 755 emulated-java
   offline podman run --rm --replace --name redtier-release-arm64 --read-only --cap-drop all --env REDTIER_APP_PORT=8081 \
-    --volume "$TOOLS/qemu/usr/bin/qemu-aarch64:/qemu:ro" --entrypoint /qemu "$image" "/usr/bin/${command[0]}" "${command[@]:1}" >sidecar.log 2>&1 9>&- &
-  local answered=yes
+    --volume "$PWD/emulated-java:/emulated/java:ro" --env PATH=/emulated \
+    --volume "$TOOLS/qemu/usr/bin/qemu-aarch64:/qemu:ro" --entrypoint /qemu "$image" "${command[@]}" >sidecar.log 2>&1 9>&- &
+  local container=$! answered=yes
   # The emulated JVM needs about two minutes of a whole CPU to start.
-  until_true 900 greets || answered=
+  until_true 900 greets_or_exited "$container" && [ -s response ] || answered=
   podman rm --force --time 0 redtier-release-arm64 >/dev/null 2>&1 || :
   [ -n "$answered" ] || untrue "the sidecar does not answer: $(tail -n 20 sidecar.log)"
   expect "the response after $TOOK_MS ms" "$(cat response)" "hello from the app"
 }
 
 greets() { sleep 1 && fetch http://127.0.0.1:8080/greeting >response; }
+greets_or_exited() { greets || [ ! -e "/proc/$1" ]; }
