@@ -79,7 +79,7 @@ public final class InPlaceResize {
                     .filter(values -> !PodResize.has(
                             RedisContainer.specified(pod.getSpec()).orElseThrow(), values, Map.of()));
             try {
-                if (running.isEmpty() || !tryResize(pod, running.get(), api)) {
+                if (running.isEmpty() || !tryWithdraw(pod, running.get(), api)) {
                     api.complete(pod, subject.set().getStatus().getUpdateRevision());
                 }
             } catch (KubernetesClientException e) {
@@ -88,9 +88,9 @@ public final class InPlaceResize {
         }
     }
 
-    private static boolean tryResize(Pod pod, ResourceRequirements resources, ResizeRequests api) {
+    private static boolean tryWithdraw(Pod pod, ResourceRequirements resources, ResizeRequests api) {
         try {
-            api.resize(pod, resources);
+            api.withdraw(pod, resources);
             return true;
         } catch (KubernetesClientException e) {
             if (ServerRefusal.is(e)) {

@@ -46,6 +46,17 @@ record ResizeRequests(KubernetesClient client) {
     /** Requests the resources, and records on the pod for which revision that was done. */
     void request(Pod pod, ResourceRequirements resources, String revision) {
         resize(pod, resources);
+        annotate(pod, revision);
+    }
+
+    /** Restores the resources and removes the record of the request, so that a later resize is known to be another controller's. */
+    void withdraw(Pod pod, ResourceRequirements running) {
+        resize(pod, running);
+        annotate(pod, null);
+    }
+
+    /** @param revision null removes the annotation */
+    private void annotate(Pod pod, String revision) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata =
                 patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
@@ -64,7 +75,7 @@ record ResizeRequests(KubernetesClient client) {
         resize(resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()), resources);
     }
 
-    void resize(Pod pod, ResourceRequirements resources) {
+    private void resize(Pod pod, ResourceRequirements resources) {
         resource(pod)
                 .subresource("resize")
                 .patch(

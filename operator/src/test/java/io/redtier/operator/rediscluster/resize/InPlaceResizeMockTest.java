@@ -206,6 +206,24 @@ class InPlaceResizeMockTest {
         assertThat(resize.apply(subject, client).kept()).hasSize(held ? 2 : 0);
     }
 
+    /** If the annotation stayed, the next reconciliation would also withdraw a resize by another controller. */
+    @Test
+    void removesItsAnnotationInTheReconciliationThatWithdrawsARequest() throws InterruptedException {
+        Pod pod = SizedPods.infeasible("requests: {memory: 900Gi}, limits: {memory: 900Gi}", LARGE, 2);
+        pod.getMetadata().getLabels().put("controller-revision-hash", "new");
+        pod.getMetadata().getAnnotations().put(PodResize.ANNOTATION, "reverted");
+        server.expect().patch().withPath(POD + "/resize").andReturn(200, pod).once();
+        server.expect().patch().withPath(POD).andReturn(200, pod).once();
+
+        apply(pod, Set.of(), "");
+
+        assertThat(server.getRequestCount()).isEqualTo(2);
+        assertThat(server.takeRequest().getUtf8Body()).contains("8Gi").doesNotContain("900Gi");
+        assertThat(server.takeRequest().getUtf8Body())
+                .contains("\"" + PodResize.ANNOTATION + "\":null")
+                .doesNotContain("resourceVersion");
+    }
+
     private ResizeResult apply(Pod pod, Set<String> onlyCopies, String approved) {
         return resize.apply(
                 new ResizeSubject(
