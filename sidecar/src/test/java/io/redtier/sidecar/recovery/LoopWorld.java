@@ -150,12 +150,13 @@ final class LoopWorld implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the client IDs of the event loop's connections. */
+    /** Returns the client IDs of the event loop's connections, sorted because Redis rotates its list of clients. */
     static List<String> loopConnections(RestartableRedis node) {
         return node.run("CLIENT", "LIST")
                 .lines()
                 .filter(client -> client.contains(" name=" + LOOP + " "))
                 .map(client -> client.substring("id=".length(), client.indexOf(' ')))
+                .sorted()
                 .toList();
     }
 

@@ -99,6 +99,7 @@ class ConnectionCacheIT {
                 .flatMap(node -> node.clientList().lines())
                 .filter(line -> line.contains(" user=" + Owner.OPERATOR.user() + " "))
                 .map(line -> line.substring(0, line.indexOf(" name=")))
+                .sorted()
                 .toList();
     }
 }
