@@ -202,12 +202,11 @@
   </build>
   <profiles>
     <profile>
-      <!-- Its own tests first would delay all of these. -->
+      <!-- Integration tests run the backup tool and the relay from the sidecar's image. -->
       <id>with-sidecar</id>
       <activation>
         <property>
-          <name>chaos.tier</name>
-          <value>full</value>
+          <name>!maven.test.skip</name>
         </property>
       </activation>
       <dependencies>

@@ -28,7 +28,7 @@ select_classes() {
   if [ ${#integration[@]} = 0 ]; then
     # Not the phase test: other modules use the library's shaded jar.
     CLASS_GOAL=package
-    # With chaos.tier=full the operator depends on the sidecar's image, which only integration tests need.
+    # The operator depends on the sidecar's image, which only integration tests need.
     CLASS_ARGS+=(-Dquarkus.build.skip '-P!with-sidecar')
   else
     CLASS_GOAL=verify
