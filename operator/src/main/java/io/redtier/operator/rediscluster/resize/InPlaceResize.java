@@ -15,7 +15,6 @@ import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.status.ServerRefusal;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
@@ -75,11 +74,9 @@ public final class InPlaceResize {
                     || ClusterSpec.isPaused(subject.cluster())) {
                 continue;
             }
-            Optional<ResourceRequirements> running = RedisContainer.running(pod)
-                    .filter(values -> !PodResize.has(
-                            RedisContainer.specified(pod.getSpec()).orElseThrow(), values, Map.of()));
+            Optional<ResizeWithdrawal> withdrawal = ResizeWithdrawal.of(pod);
             try {
-                if (running.isEmpty() || !tryWithdraw(pod, running.get(), api)) {
+                if (withdrawal.isEmpty() || !tryWithdraw(pod, withdrawal.get(), api)) {
                     api.complete(pod, subject.set().getStatus().getUpdateRevision());
                 }
             } catch (KubernetesClientException e) {
@@ -88,7 +85,13 @@ public final class InPlaceResize {
         }
     }
 
-    private static boolean tryWithdraw(Pod pod, ResourceRequirements resources, ResizeRequests api) {
+    private static boolean tryWithdraw(Pod pod, ResizeWithdrawal withdrawal, ResizeRequests api) {
+        // Without the template, the whole pending resize counts as the operator's.
+        ResourceRequirements resources = api.template(
+                        pod.getMetadata().getNamespace(), PodResize.requestedRevision(pod))
+                .flatMap(template -> RedisContainer.specified(template.getSpec()))
+                .map(withdrawal::target)
+                .orElse(withdrawal.running());
         try {
             api.withdraw(pod, resources);
             return true;

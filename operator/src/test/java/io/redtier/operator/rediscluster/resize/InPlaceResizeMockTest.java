@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -217,11 +218,41 @@ class InPlaceResizeMockTest {
 
         apply(pod, Set.of(), "");
 
-        assertThat(server.getRequestCount()).isEqualTo(2);
+        assertThat(server.getRequestCount()).isEqualTo(3);
+        assertThat(server.takeRequest().getPath()).endsWith("/controllerrevisions/reverted");
         assertThat(server.takeRequest().getUtf8Body()).contains("8Gi").doesNotContain("900Gi");
         assertThat(server.takeRequest().getUtf8Body())
                 .contains("\"" + PodResize.ANNOTATION + "\":null")
                 .doesNotContain("resourceVersion");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 9771050599, 1, 8Gi", "3, 9771050599, 3, 8Gi", "2, 9Gi, 1, 9Gi", "3, 9Gi, 3, 9Gi", "1, 9Gi, 1, 9Gi"})
+    void aRevertKeepsWhatAnotherControllerHasRequested(String cpu, String memory, String cpuAfter, String memoryAfter) {
+        // The operator rounds this up to 9771050599 bytes.
+        revisions(size("2", "9.1Gi"));
+        Pod pod = SizedPods.pod(size(cpu, memory), size("1", "8Gi"));
+        pod.getMetadata().getLabels().put("controller-revision-hash", "new");
+        pod.getMetadata().getAnnotations().put(PodResize.ANNOTATION, "old");
+        AtomicReference<Pod> stored = new AtomicReference<>(pod);
+        server.expect()
+                .patch()
+                .withPath(POD + "/resize")
+                .andReply(200, request -> {
+                    stored.set(Serialization.unmarshal(request.getUtf8Body(), Pod.class));
+                    return pod;
+                })
+                .once();
+        server.expect().patch().withPath(POD).andReturn(200, pod).once();
+
+        apply(pod, Set.of(), "");
+
+        assertThat(stored.get().getSpec().getContainers().get(0).getResources())
+                .isEqualTo(SizedPods.size(size(cpuAfter, memoryAfter)));
+    }
+
+    private static String size(String cpu, String memory) {
+        return "requests: {cpu: %s, memory: %s}, limits: {memory: %s}".formatted(cpu, memory, memory);
     }
 
     private ResizeResult apply(Pod pod, Set<String> onlyCopies, String approved) {
