@@ -92,7 +92,8 @@ final class KeyTransfer {
         // While a slot is marked, the source makes no new keys in it: what is empty stays empty.
         Slots left = slots;
         while (!left.isEmpty()) {
-            List<SlotKey> keys = keys(left, KEYS);
+            // Even one slot fills the pipeline, because commands with several of its keys fail until it has moved.
+            List<SlotKey> keys = keys(left, KEYS * Math.max(1, MIGRATES / left.count()));
             keys.forEach(this::requireMovable);
             migrate(keys);
             left = Slots.of(keys.stream().map(SlotKey::slot).distinct().toList());
@@ -205,7 +206,8 @@ final class KeyTransfer {
         List<SlotKey> last = new ArrayList<>();
         long bytes = 0;
         for (SlotKey key : keys) {
-            boolean fits = last.isEmpty() || last.get(0).slot() == key.slot() && bytes + key.memory() <= BYTES;
+            boolean fits = last.isEmpty()
+                    || (last.size() < KEYS && last.get(0).slot() == key.slot() && bytes + key.memory() <= BYTES);
             if (!fits) {
                 commands.add(last);
                 last = new ArrayList<>();
