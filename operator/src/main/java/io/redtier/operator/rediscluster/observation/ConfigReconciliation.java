@@ -182,9 +182,12 @@ public final class ConfigReconciliation {
                 ? change.withPreviousDirectives()
                 : NodeConfig.change(cluster, context, tls.on(), defaults, synced.learned())
                         .withEarlierValues(readings.all().values());
-        AcceptedConfig untold = defaults.recordIn(AcceptedConfig.of(
-                taken,
-                synced.everywhere() && nodes.size() == observation.nodes().size()));
+        AcceptedConfig untold = defaults.recordIn(
+                AcceptedConfig.of(
+                        taken,
+                        synced.everywhere()
+                                && nodes.size() == observation.nodes().size()),
+                ClusterSpec.config(cluster));
         AcceptedConfig accepted = tls.since()
                 .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
                 .orElse(untold);

@@ -94,6 +94,23 @@ class DefaultDirectivesTest {
         assertThat(rollback.returning()).hasSize(6);
     }
 
+    /** The Kubernetes case {@code upgrade-from-1.0.0} rolls back to an operator that needs this. */
+    @Test
+    void namesTheDefaultsForEarlierVersionsAndStillChangesThemAtRuntime() {
+        AcceptedConfig first = reconcile(NodeConfig.initial(cluster), "1000Mi", "1000Mi");
+        assertThat(ConfigChange.names(first.notes().get(ConfigChange.LEARNED)))
+                .hasSize(5)
+                .contains("lazyfree-lazy-expire", ReplicationBuffers.BACKLOG);
+
+        cluster.getSpec().setConfig(Map.of("lazyfree-lazy-expire", "no"));
+        AcceptedConfig second = reconcile(first, "1000Mi", "1000Mi");
+
+        assertThat(second.atStart()).isEmpty();
+        assertThat(second.restart()).isEmpty();
+        assertThat(second.live()).containsEntry("lazyfree-lazy-expire", "no");
+        assertThat(second.notes().get(ConfigChange.LEARNED)).doesNotContain("lazyfree-lazy-expire");
+    }
+
     private AcceptedConfig reconcile(AcceptedConfig before, String specified, String running) {
         String size = "limits: {memory: " + specified + "}";
         StatefulSet set = SizedPods.observed(cluster, size);
@@ -104,6 +121,7 @@ class DefaultDirectivesTest {
                 ConfigurationMap.desired(cluster, 1, before));
         DefaultDirectives defaults = NodeConfig.defaults(cluster, context, Map.of());
         return defaults.recordIn(
-                AcceptedConfig.of(NodeConfig.change(cluster, context, false, defaults, Set.of()), true));
+                AcceptedConfig.of(NodeConfig.change(cluster, context, false, defaults, Set.of()), true),
+                ClusterSpec.config(cluster));
     }
 }
