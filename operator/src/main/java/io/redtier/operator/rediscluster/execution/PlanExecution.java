@@ -52,7 +52,6 @@ public class PlanExecution {
     private final SwitchoverExecutor switchovers;
     private final FailoverCooldown cooldown;
     private final BlockedMigrations blockedSlots;
-    private final LoweredSentinels lowered;
 
     public PlanExecution(
             ClusterMemory memory,
@@ -66,7 +65,6 @@ public class PlanExecution {
         this.switchovers = switchovers;
         this.cooldown = new FailoverCooldown(clock);
         this.blockedSlots = new BlockedMigrations(memory, clock);
-        this.lowered = new LoweredSentinels(memory);
     }
 
     /**
@@ -108,13 +106,6 @@ public class PlanExecution {
             LOG.debugf(e, "The remaining steps will be retried with the plan");
         }
         return done;
-    }
-
-    /** Tries once to undo each lowered downAfter. A sentinel that fails is left to the next reconciliation. */
-    void restoreDownAfter(String promotedIp, String namespace, ClusterCredentials credentials) {
-        for (Step step : lowered.restoresAfter(credentials.clusterUid(), promotedIp)) {
-            executeUrgent(new Plan(Optional.empty(), List.of(step), List.of()), namespace, credentials);
-        }
     }
 
     /** @param labelled what {@link #executeUrgent} has carried out of it already */
@@ -172,12 +163,6 @@ public class PlanExecution {
                 label(namespace, switchover.primary(), Labels.ROLE, Labels.REPLICA);
                 label(namespace, successor, Labels.ROLE, Labels.PRIMARY);
             });
-        } else if (step instanceof DownAfterStep.Lower lower) {
-            lowered.add(credentials.clusterUid(), lower);
-            redis.execute(step, credentials);
-        } else if (step instanceof DownAfterStep.Restore restore) {
-            lowered.remove(credentials.clusterUid(), restore);
-            redis.execute(step, credentials);
         } else {
             redis.execute(step, credentials, kept);
         }

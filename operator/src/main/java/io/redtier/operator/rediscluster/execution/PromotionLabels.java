@@ -26,17 +26,10 @@ public final class PromotionLabels {
     }
 
     /**
-     * Restores a lowered downAfter first. Until then, a stall of one second would make the sentinels replace the new primary too,
-     * and its writes would be lost.
-     *
-     * @param nodes as they were last observed; none while the RedisCluster is paused
+     * @param nodes as they were last observed
      * @param address of the promoted replica
      */
     void apply(String namespace, ClusterCredentials credentials, List<NodeView> nodes, String address) {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        execution.restoreDownAfter(address, namespace, credentials);
         nodes.stream()
                 .filter(node -> node.ip().equals(address) && !node.terminating())
                 .findFirst()

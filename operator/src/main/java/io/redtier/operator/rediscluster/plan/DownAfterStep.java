@@ -13,7 +13,7 @@ public sealed interface DownAfterStep extends Step {
      */
     long LOWERED_MILLIS = 1100;
 
-    /** Makes {@code sentinels} notice sooner that the primary at {@code primaryIp} has crashed. */
+    /** Makes {@code sentinels} notice sooner that the primary at {@code primaryIp} has crashed. Lasts until their election. */
     record Lower(List<SentinelView> sentinels, String primaryIp, String reason) implements DownAfterStep {
         @Override
         public String describe() {

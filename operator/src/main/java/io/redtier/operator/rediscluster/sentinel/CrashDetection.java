@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Plans a shorter {@code down-after-milliseconds} for the time between a crash of the primary and the promotion of a
- * replica. The sentinels still detect the failure, elect a leader and choose the replica themselves. Pure.
+ * Plans a shorter {@code down-after-milliseconds} for the time between a crash of the primary and the election of a
+ * leader. The sentinels still detect the failure, elect a leader and choose the replica themselves. Pure.
  */
 record CrashDetection(ClusterView view, TopologySpec spec) {
 
@@ -55,7 +55,7 @@ record CrashDetection(ClusterView view, TopologySpec spec) {
         });
     }
 
-    /** Returns the steps that undo {@link #lower}, for the time when there is a primary again. */
+    /** Returns the steps that undo an interrupted {@link #lower}, for the time when there is a primary again. */
     List<Restore> restore() {
         return view.livingSentinels()
                 .filter(sentinel -> sentinel.watch().filter(this::isLowered).isPresent())

@@ -40,7 +40,6 @@ class DownAfterChaosIT {
             trial.run(Fault.OperatorKilledWithLoweredDownAfter, () -> {
                 try {
                     NodeStatus killed = killPrimaryUntilLowered(shop);
-                    assertThat(settings(shop, "down-after-milliseconds")).contains(String.valueOf(LOWERED_MILLIS));
                     trial.awaitWrites();
                     await("the pods restore downAfter")
                             .atMost(ClusterUnderTest.PATIENCE)
@@ -59,8 +58,9 @@ class DownAfterChaosIT {
 
     private NodeStatus killPrimaryUntilLowered(ClusterUnderTest shop) {
         arena.operator().killAt(line -> {
-            if (line.contains("\"message\":\"Lower downAfter") && operatorLeft.compareAndSet(false, true)) {
+            if (line.contains("\"message\":\"Waiting for the sentinels of") && !operatorLeft.get()) {
                 arena.operator().leave();
+                operatorLeft.set(true);
             }
             return false;
         });
@@ -74,7 +74,13 @@ class DownAfterChaosIT {
                                     .anyMatch(node -> node.getRole() == NodeRole.Primary
                                             && !node.getPod().equals(killed.getPod())));
             if (operatorLeft.get()) {
-                return killed;
+                if (settings(shop, "down-after-milliseconds").contains(String.valueOf(LOWERED_MILLIS))) {
+                    return killed;
+                }
+                // The election ended before the operator was killed.
+                operatorLeft.set(false);
+                arena.operator().comeBack();
+                CrashChaosIT.awaitReplaced(shop, killed);
             }
             shop.awaitHealthy();
         }

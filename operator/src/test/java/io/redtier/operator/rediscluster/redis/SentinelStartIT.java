@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,9 @@ class SentinelStartIT {
             assertThatThrownBy(() -> executor.execute(new Lower(sentinels, pods.freeAddress(), "test"), credentials))
                     .isInstanceOf(StalePlanException.class);
             assertThat(downAfter(pods)).isNotEqualTo(LOWERED_MILLIS);
-            executor.execute(new Lower(sentinels, primary, "test"), credentials);
+            try (Jedis jedis = connections.sentinel(pods.ip(POD), credentials)) {
+                jedis.sentinelSet("shop", Map.of("down-after-milliseconds", String.valueOf(LOWERED_MILLIS)));
+            }
             assertThat(downAfter(pods)).isEqualTo(LOWERED_MILLIS);
 
             pods.kill(POD);

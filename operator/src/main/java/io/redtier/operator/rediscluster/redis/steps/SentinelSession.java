@@ -6,6 +6,7 @@ import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.NodeIdentity;
 import io.redtier.runtime.protocol.SentinelEntry;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.Jedis;
@@ -47,6 +48,15 @@ final class SentinelSession implements AutoCloseable {
         return jedis;
     }
 
+    /** Returns what the sentinel knows about the primary. */
+    SentinelEntry primary() {
+        return new SentinelEntry(open().sentinelMaster(credentials.primaryName()));
+    }
+
+    void setDownAfter(long millis) {
+        open().sentinelSet(credentials.primaryName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
+    }
+
     /** Where the primary is by its word; empty when it does not answer now. */
     Optional<String> primaryAddress() {
         try {
@@ -71,7 +81,7 @@ final class SentinelSession implements AutoCloseable {
     /** @param ip where the primary was */
     Progress progress(String ip) {
         try {
-            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.primaryName()));
+            SentinelEntry primary = primary();
             if (!ip.equals(primary.address().host())) {
                 return Progress.POSSIBLE;
             }
@@ -103,7 +113,7 @@ final class SentinelSession implements AutoCloseable {
      */
     boolean isCalmlyWatching(String ip) {
         try {
-            SentinelEntry primary = new SentinelEntry(open().sentinelMaster(credentials.primaryName()));
+            SentinelEntry primary = primary();
             return ip.equals(primary.address().host()) && !primary.isDown() && !primary.isFailingOver();
         } catch (JedisException e) {
             close();

@@ -3,7 +3,6 @@ package io.redtier.operator.rediscluster.redis.steps;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
-import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Restore;
 import io.redtier.operator.rediscluster.plan.FollowRelay;
@@ -93,10 +92,12 @@ public class StepExecutor {
                 jedis.sentinelSet(credentials.primaryName(), parameters(configure.settings(), credentials));
             }
         } else if (step instanceof Lower lower) {
-            lower(lower, credentials);
+            try (EarlyElection election = new EarlyElection(connections, lower, credentials)) {
+                election.run();
+            }
         } else if (step instanceof Restore restore) {
-            try (Jedis jedis = sentinel(restore.sentinel(), credentials)) {
-                setDownAfter(jedis, restore.millis(), credentials);
+            try (SentinelSession session = new SentinelSession(connections, restore.sentinel(), credentials)) {
+                session.setDownAfter(restore.millis());
             }
         } else if (step instanceof Reset reset) {
             // SENTINEL RESET forgets as well, but then knows no replica before its next INFO, for up to 10 s.
@@ -124,22 +125,6 @@ public class StepExecutor {
     private void monitor(Monitor step, ClusterCredentials credentials) {
         confirm(step.primary(), credentials);
         watch(step.sentinel(), step.primary().ip(), step.settings(), step.epoch(), credentials);
-    }
-
-    private void lower(Lower step, ClusterCredentials credentials) {
-        for (SentinelView sentinel : step.sentinels()) {
-            try (Jedis jedis = sentinel(sentinel, credentials)) {
-                List<String> primary = jedis.sentinelGetMasterAddrByName(credentials.primaryName());
-                if (primary == null || !primary.contains(step.primaryIp())) {
-                    throw new StalePlanException(step);
-                }
-                setDownAfter(jedis, DownAfterStep.LOWERED_MILLIS, credentials);
-            }
-        }
-    }
-
-    private static void setDownAfter(Jedis sentinel, long millis, ClusterCredentials credentials) {
-        sentinel.sentinelSet(credentials.primaryName(), Map.of("down-after-milliseconds", String.valueOf(millis)));
     }
 
     /**

@@ -1,0 +1,90 @@
+package io.redtier.operator.rediscluster.redis;
+
+import static io.redtier.operator.rediscluster.plan.DownAfterStep.LOWERED_MILLIS;
+import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
+import io.redtier.operator.rediscluster.plan.SentinelView;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real sentinels have the lowered downAfter only for their election, also if no reconciliation follows. */
+class LoweredDownAfterIT {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration DOWN_AFTER = PATIENCE.multipliedBy(2);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aStallOfTheNewPrimaryCausesNoSecondFailover() throws IOException {
+        try (LocalSentinels shop = start()) {
+            String crashed = shop.untilHealthy();
+            String address = shop.pods.ip(crashed);
+            await("each sentinel knows both replicas").atMost(PATIENCE).until(() -> shop.observe()
+                    .watches()
+                    .allMatch(watch -> watch.replicas().size() == 2));
+            // The third sentinel only votes, so that the votes cannot split.
+            List<SentinelView> candidates = shop.observe().sentinels().subList(0, 2);
+            shop.pods.kill(crashed);
+
+            shop.execute(new Lower(candidates, address, "test"));
+
+            String promoted = await("a replica is promoted before downAfter has passed")
+                    .atMost(PATIENCE)
+                    .until(() -> shop.namedPrimary(SENTINELS.get(2)), named -> !named.equals(address));
+            List<String> survivors = Stream.of("shop-0", "shop-1", "shop-2")
+                    .filter(pod -> !pod.equals(crashed))
+                    .toList();
+            survivors.forEach(pod -> shop.pods.signal(pod, "STOP"));
+            await("no sentinel suspects the new primary")
+                    .during(Duration.ofMillis(3 * LOWERED_MILLIS))
+                    .atMost(Duration.ofSeconds(15))
+                    .until(() -> SENTINELS.stream()
+                            .noneMatch(pod -> shop.pods.log(pod).contains("+sdown master shop " + promoted + " ")));
+            survivors.forEach(pod -> shop.pods.signal(pod, "CONT"));
+            assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
+        }
+    }
+
+    @Test
+    void restoresDownAfterIfASentinelIsLostAndNoLeaderIsElected() throws IOException {
+        try (LocalSentinels shop = start()) {
+            String address = shop.pods.ip(shop.untilHealthy());
+            Lower lower = new Lower(shop.observe().sentinels(), address, "test");
+            CompletableFuture<Void> step = CompletableFuture.runAsync(() -> shop.execute(lower));
+            await("the last sentinel has the lowered value")
+                    .atMost(PATIENCE)
+                    .until(() -> shop.pods.log(SENTINELS.get(2)).contains("down-after-milliseconds " + LOWERED_MILLIS));
+
+            shop.pods.kill(SENTINELS.get(0));
+
+            assertThat(step).succeedsWithin(PATIENCE);
+            assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER);
+        }
+    }
+
+    private LocalSentinels start() throws IOException {
+        RedisCluster cluster = Specs.sentinel();
+        cluster.getSpec().getSentinel().setDownAfter(DOWN_AFTER.toSeconds() + "s");
+        return new LocalSentinels(directory, cluster);
+    }
+
+    private static List<Duration> downAfter(LocalSentinels shop) {
+        return shop.observe()
+                .watches()
+                .map(watch -> Duration.ofMillis(watch.settings().downAfterMillis()))
+                .toList();
+    }
+}
