@@ -58,7 +58,7 @@ class DownAfterChaosIT {
 
     private NodeStatus killPrimaryUntilLowered(ClusterUnderTest shop) {
         arena.operator().killAt(line -> {
-            if (line.contains("\"message\":\"Waiting for the sentinels of") && !operatorLeft.get()) {
+            if (line.contains("\"message\":\"Waiting for an election") && !operatorLeft.get()) {
                 arena.operator().leave();
                 operatorLeft.set(true);
             }

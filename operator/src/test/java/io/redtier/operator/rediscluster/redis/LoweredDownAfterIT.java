@@ -23,6 +23,7 @@ class LoweredDownAfterIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration DOWN_AFTER = PATIENCE.multipliedBy(2);
+    private static final String SETTING = "down-after-milliseconds ";
 
     @TempDir
     Path directory;
@@ -61,18 +62,42 @@ class LoweredDownAfterIT {
     @Test
     void restoresDownAfterIfASentinelIsLostAndNoLeaderIsElected() throws IOException {
         try (LocalSentinels shop = start()) {
-            String address = shop.pods.ip(shop.untilHealthy());
-            Lower lower = new Lower(shop.observe().sentinels(), address, "test");
-            CompletableFuture<Void> step = CompletableFuture.runAsync(() -> shop.execute(lower));
-            await("the last sentinel has the lowered value")
-                    .atMost(PATIENCE)
-                    .until(() -> shop.pods.log(SENTINELS.get(2)).contains("down-after-milliseconds " + LOWERED_MILLIS));
+            CompletableFuture<Void> step = lowerWithoutACrash(shop);
 
             shop.pods.kill(SENTINELS.get(0));
 
             assertThat(step).succeedsWithin(PATIENCE);
             assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER);
         }
+    }
+
+    @Test
+    void aFrozenSentinelDoesNotDelayTheOthers() throws IOException {
+        try (LocalSentinels shop = start()) {
+            CompletableFuture<Void> step = lowerWithoutACrash(shop);
+
+            shop.pods.signal(SENTINELS.get(0), "STOP");
+
+            await("the others are restored before the read timeout of 20 s")
+                    .atMost(Duration.ofSeconds(15))
+                    .until(() -> SENTINELS.stream()
+                            .skip(1)
+                            .map(shop.pods::log)
+                            .allMatch(log -> log.lastIndexOf(SETTING + DOWN_AFTER.toMillis())
+                                    > log.indexOf(SETTING + LOWERED_MILLIS)));
+            shop.pods.signal(SENTINELS.get(0), "CONT");
+            assertThat(step).succeedsWithin(PATIENCE);
+            assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
+        }
+    }
+
+    private static CompletableFuture<Void> lowerWithoutACrash(LocalSentinels shop) {
+        String address = shop.pods.ip(shop.untilHealthy());
+        Lower lower = new Lower(shop.observe().sentinels(), address, "test");
+        CompletableFuture<Void> step = CompletableFuture.runAsync(() -> shop.execute(lower));
+        await("all sentinels have the lowered value").atMost(PATIENCE).until(() -> SENTINELS.stream()
+                .allMatch(pod -> shop.pods.log(pod).contains(SETTING + LOWERED_MILLIS)));
+        return step;
     }
 
     private LocalSentinels start() throws IOException {

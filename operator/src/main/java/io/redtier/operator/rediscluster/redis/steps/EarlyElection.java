@@ -7,8 +7,9 @@ import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
 import io.redtier.runtime.protocol.SentinelEntry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
@@ -32,7 +33,7 @@ final class EarlyElection implements AutoCloseable {
     private final Lower step;
     private final String clusterName;
     private final List<Voter> voters;
-    private final List<Voter> lowered = new ArrayList<>();
+    private volatile boolean decided;
 
     private record Voter(SentinelView view, SentinelSession session) {}
 
@@ -44,39 +45,38 @@ final class EarlyElection implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns when a leader is elected, or after the timeout. {@link #close} restores the setting. */
+    /** Returns when the setting is restored: after the election of a leader, or after the timeout. */
     void run() {
         for (Voter voter : voters) {
             if (isDecided(voter.session().primary())) {
                 throw new StalePlanException(step);
             }
         }
-        for (Voter voter : voters) {
-            lowered.add(voter);
-            voter.session().setDownAfter(DownAfterStep.LOWERED_MILLIS);
-        }
-        LOG.infof("Waiting for the sentinels of %s to elect a leader", clusterName);
-        long start = System.nanoTime();
-        while (!hasLeader()
-                && System.nanoTime() - start < TIMEOUT.toNanos()
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        // Each sentinel has its own thread, so that one that hangs does not delay the others.
+        Executor threads = task -> new Thread(task, "sentinel-election-" + clusterName).start();
+        CompletableFuture.allOf(voters.stream()
+                        .map(voter -> CompletableFuture.runAsync(() -> lowerUntilDecided(voter), threads))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
-    private boolean hasLeader() {
-        for (Voter voter : List.copyOf(lowered)) {
-            try {
+    private void lowerUntilDecided(Voter voter) {
+        long start = System.nanoTime();
+        try {
+            voter.session().setDownAfter(DownAfterStep.LOWERED_MILLIS);
+            LOG.infof("Waiting for an election on %s", voter.view().pod());
+            while (!decided && System.nanoTime() - start < TIMEOUT.toNanos()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
                 if (isDecided(voter.session().primary())) {
-                    return true;
+                    decided = true;
                 }
-            } catch (JedisException e) {
-                // Another wait for this sentinel would delay the others.
-                lowered.remove(voter);
-                logUnrestored(voter, e);
             }
+        } catch (JedisException e) {
+            LOG.infof("%s failed during an election: %s", voter.view().pod(), e.getMessage());
+            voter.session().close();
+        } finally {
+            restore(voter);
         }
-        return false;
     }
 
     /** A sentinel in the state wait_start is only a candidate. */
@@ -85,21 +85,19 @@ final class EarlyElection implements AutoCloseable {
                 || (primary.isFailingOver() && !"wait_start".equals(primary.text("failover-state")));
     }
 
-    @Override
-    public void close() {
-        for (Voter voter : lowered) {
-            try {
-                voter.session()
-                        .setDownAfter(
-                                voter.view().watch().orElseThrow().settings().downAfterMillis());
-            } catch (JedisException e) {
-                logUnrestored(voter, e);
-            }
+    private static void restore(Voter voter) {
+        try {
+            voter.session()
+                    .setDownAfter(voter.view().watch().orElseThrow().settings().downAfterMillis());
+        } catch (JedisException e) {
+            LOG.infof(
+                    "The downAfter of %s will be restored later: %s",
+                    voter.view().pod(), e.getMessage());
         }
-        voters.forEach(voter -> voter.session().close());
     }
 
-    private static void logUnrestored(Voter voter, JedisException cause) {
-        LOG.infof("The downAfter of %s will be restored later: %s", voter.view().pod(), cause.getMessage());
+    @Override
+    public void close() {
+        voters.forEach(voter -> voter.session().close());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.IOUtils;
 
 /** Session with one sentinel for the time of a failover, which reconnects after a failure. Not thread-safe. */
 final class SentinelSession implements AutoCloseable {
@@ -123,9 +124,8 @@ final class SentinelSession implements AutoCloseable {
 
     @Override
     public void close() {
-        if (jedis != null) {
-            jedis.close();
-            jedis = null;
-        }
+        // Closing flushes, which fails on a broken connection.
+        IOUtils.closeQuietly(jedis);
+        jedis = null;
     }
 }
