@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.matchesPattern;
 
 import io.quarkus.test.common.ResourceArg;
@@ -18,6 +19,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -42,7 +45,27 @@ class AnswerTimeLimitIT {
     @Inject
     Database database;
 
+    @Inject
+    ScheduledExecutorService workers;
+
     PoolingProxy proxy;
+
+    @Test
+    void readinessNeedsNoWorkerThread() {
+        ShopBackends.awaitConnected();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < threads; i++) {
+                workers.execute(end::join);
+            }
+            await("the shop is ready").atMost(SOON).untilAsserted(() -> given().get("/q/health/ready")
+                    .then()
+                    .statusCode(200)
+                    .body("checks.name", hasItem("Graceful Shutdown")));
+        } finally {
+            end.complete(null);
+        }
+    }
 
     @Test
     void anOverloadIsRejectedAndTheShopStaysReady() throws Exception {
