@@ -168,7 +168,11 @@ class StaleDataIT {
             primary.clientKill(new ClientKillParams().type(ClientType.REPLICA));
         }
         write("shop-0");
-        await().atMost(PATIENCE).until(() -> shop.pods.log("shop-1").contains("must not promote"));
+        // The script dates a crash by the sentinels' last ping. Right at its limit of 10 s, the replica may still count
+        // as current.
+        await().atMost(PATIENCE)
+                .during(Duration.ofSeconds(4))
+                .until(() -> shop.pods.log("shop-1").contains("must not promote"));
         shop.pods.kill("shop-0");
         shop.pods.signal("shop-1", "CONT");
         assertNoPromotion(0);
