@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.SentinelView;
+import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,23 @@ class LoweredDownAfterIT {
                     .until(() -> SENTINELS.stream()
                             .noneMatch(pod -> shop.pods.log(pod).contains("+sdown master shop " + promoted + " ")));
             survivors.forEach(pod -> shop.pods.signal(pod, "CONT"));
+            assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
+        }
+    }
+
+    @Test
+    @Slow
+    void restoresDownAfterBeforeTheTimeoutOnceThereIsALeader() throws IOException {
+        try (LocalSentinels shop = start()) {
+            shop.untilHealthy();
+            await("each sentinel knows both replicas").atMost(PATIENCE).until(() -> shop.observe()
+                    .watches()
+                    .allMatch(watch -> watch.replicas().size() == 2));
+            CompletableFuture<Void> step = lowerWithoutACrash(shop);
+
+            shop.failOver(SENTINELS.get(0));
+
+            assertThat(step).succeedsWithin(Duration.ofSeconds(3));
             assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
         }
     }
