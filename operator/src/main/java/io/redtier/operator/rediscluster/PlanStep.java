@@ -19,6 +19,7 @@ import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.status.EventRecorder;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,8 +84,10 @@ final class PlanStep {
             report.announce(cluster, pass.state, pass.status, pass.context);
             // An election that the status does not record could be undone by sentinels that are unreachable now.
             if (!RecordedEpoch.lacksElection(cluster, plan)) {
+                long start = System.nanoTime();
                 pass.executed = execution.execute(
                         plan, cluster.getMetadata().getNamespace(), pass.observed.credentials(), pass.relabeled);
+                discards.recordSwitchovers(cluster, pass.executed.done(), Duration.ofNanos(System.nanoTime() - start));
                 LostCaches.of(cluster, pass.state.observation(), pass.executed.done())
                         .forEach(message -> events.record(cluster, ClusterEvent.CACHE_LOST, message));
             }

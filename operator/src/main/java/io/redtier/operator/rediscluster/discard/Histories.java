@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster.discard;
 
 import io.redtier.operator.rediscluster.discard.Discard.Period;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Switchover;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,6 +79,18 @@ public final class Histories {
             }
         }
         return new Histories(next, stillUnobserved, nodes, agreements.after(nodes, now), found);
+    }
+
+    /**
+     * Records that a switchover from {@code pod} has completed. It proves that the successor has all writes, unless it
+     * took so long that the pause may have expired.
+     */
+    public Histories afterSwitchover(String pod, Duration took) {
+        Map<String, History> next = new HashMap<>(byPod);
+        if (took.compareTo(Switchover.PAUSE) < 0) {
+            next.computeIfPresent(pod, (name, history) -> history.afterSwitchover());
+        }
+        return new Histories(next, unobserved, previous, agreements, List.of());
     }
 
     /**

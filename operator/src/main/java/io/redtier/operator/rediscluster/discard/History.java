@@ -20,6 +20,7 @@ import java.util.OptionalLong;
  * @param lags what each other node lacks, by pod
  * @param successor the pod that was promoted from this history; empty while none is known
  * @param forkOffset where the successor's history branches off; negative while none is known
+ * @param switchedOver whether a switchover demoted the node while its writes were paused, after its replicas had caught up
  */
 record History(
         String uid,
@@ -27,7 +28,11 @@ record History(
         Map<String, UnreplicatedChanges> lags,
         String successor,
         long forkOffset,
-        Sighting sighting) {
+        Sighting sighting,
+        boolean switchedOver) {
+
+    /** A primary sends PING to its replicas even while its writes are paused. Every write is longer. */
+    private static final int PING_BYTES = 14;
 
     /** How the node was last observed. */
     enum Sighting {
@@ -41,7 +46,11 @@ record History(
     }
 
     static History of(NodeView primary) {
-        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY);
+        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY, false);
+    }
+
+    History afterSwitchover() {
+        return new History(uid, last, lags, successor, forkOffset, sighting, true);
     }
 
     History after(NodeView node, List<NodeView> nodes) {
@@ -62,14 +71,15 @@ record History(
         if (seen) {
             Sighting now =
                     !node.isPrimary() ? Sighting.DEMOTED : promoted.isEmpty() ? Sighting.PRIMARY : Sighting.REPLACED;
-            return new History(uid, node.data(), counts, next, fork, now);
+            return new History(uid, node.data(), counts, next, fork, now, switchedOver);
         }
         // A terminating primary that already has a successor has handed over.
         boolean cutOff = node.state() == State.UNREACHABLE
                 && node.uid().equals(uid)
                 && (!node.terminating() || fork < 0)
                 && sighting != Sighting.DEMOTED;
-        return new History(uid, last, counts, next, fork, cutOff ? Sighting.UNREACHABLE : sighting);
+        return new History(
+                uid, last, counts, next, fork, cutOff ? Sighting.UNREACHABLE : sighting, switchedOver && !cutOff);
     }
 
     /** Returns whether the node has become a replica in another history. */
@@ -110,7 +120,9 @@ record History(
         long least = bytes > 0
                 ? Math.max(0, seen - lag.uncertain(forkOffset)) + own
                 : Math.max(0, own - lag.uncertain(forkOffset));
-        boolean lost = least > 0 || bytes > 0 && lag.mayExist() || unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node);
+        boolean possible = (bytes > 0 && lag.mayExist()) || (unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node));
+        boolean replicated = switchedOver || (sighting == Sighting.DEMOTED && bytes == PING_BYTES);
+        boolean lost = least > 0 || (possible && !replicated);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
                 ? OptionalLong.of(seen + unseen.getAsLong())
                 : OptionalLong.empty();

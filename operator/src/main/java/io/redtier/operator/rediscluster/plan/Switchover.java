@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.plan;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -14,6 +15,9 @@ public record Switchover(NodeView primary, List<NodeView> replicas, SentinelView
 
     /** How every planned failover begins in {@code status.plan}, in mode Cluster, too. */
     public static final String NAME = "Failover from ";
+
+    /** How long the primary's writes stay paused unless the operator renews or ends the pause. */
+    public static final Duration PAUSE = Duration.ofSeconds(10);
 
     public Switchover {
         replicas = List.copyOf(replicas);

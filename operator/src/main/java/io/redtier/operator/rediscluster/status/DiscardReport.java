@@ -12,9 +12,12 @@ import io.redtier.operator.rediscluster.discard.Histories;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.status.EventRecorder;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +49,19 @@ public class DiscardReport {
         writes(cluster).increment((double)
                 now.discards().stream().mapToLong(Discard::changes).sum());
         now.discards().forEach(discard -> recorder.record(cluster, ClusterEvent.WRITES_DISCARDED, discard.message()));
+    }
+
+    /** Records the switchovers among the completed steps, which together needed the time {@code took}. */
+    public void recordSwitchovers(RedisCluster cluster, List<Step> done, Duration took) {
+        for (Step step : done) {
+            if (step instanceof Switchover switchover) {
+                histories.compute(
+                        cluster.getMetadata().getUid(),
+                        (uid, before) -> before == null
+                                ? null
+                                : before.afterSwitchover(switchover.primary().pod(), took));
+            }
+        }
     }
 
     private static Set<String> reportedPrimaries(RedisCluster cluster) {

@@ -8,6 +8,7 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.redis.Info;
 import io.redtier.operator.rediscluster.redis.LocalPods;
 import io.redtier.operator.status.Brief;
@@ -151,6 +152,62 @@ class DiscardedWritesIT {
     }
 
     @Test
+    void ignoresACompletedSwitchoverThatNeedsAFullResynchronization() {
+        promoteAfterUnobservedWrites();
+        old.publish("__sentinel__:hello", "advances the offset");
+        histories = histories.afterSwitchover("shop-0", Duration.ofSeconds(1));
+
+        overwrite();
+
+        assertThat(data(old).previousReplicationId()).isEmpty();
+        assertThat(discards).isEmpty();
+    }
+
+    @Test
+    void reportsASwitchoverThatOutlastedItsPause() {
+        promoteAfterUnobservedWrites();
+        write(old, 1);
+        histories = histories.afterSwitchover("shop-0", Switchover.PAUSE);
+
+        overwrite();
+
+        assertThat(discards).extracting(Discard::pod).containsExactly("shop-0");
+    }
+
+    @Test
+    void reportsALossIfTheNodeIsPromotedAgainAndCutOffAfterASwitchover() {
+        promoteAfterUnobservedWrites();
+        old.replicaof(pods.freeAddress(), 6379);
+        histories = histories.afterSwitchover("shop-0", Duration.ofSeconds(1));
+        old.replicaofNoOne();
+        observe(false);
+        write(old, 40);
+
+        overwrite();
+
+        assertThat(discards).extracting(Discard::pod).containsExactly("shop-0");
+    }
+
+    @Test
+    void ignoresADemotedPrimaryThatIsOnePingAhead() {
+        pods.start("shop-2");
+        try (Jedis other = connect("shop-2")) {
+            follow(other, "shop-0");
+        }
+        promoteAfterUnobservedWrites();
+        long offset = data(old).offset();
+        old.configSet("repl-ping-replica-period", "5");
+        await().atMost(Duration.ofSeconds(30)).until(() -> data(old).offset() > offset);
+        old.replicaof(pods.freeAddress(), 6379);
+        observe(true);
+
+        overwrite();
+
+        assertThat(data(old).previousReplicationId()).isEmpty();
+        assertThat(discards).isEmpty();
+    }
+
+    @Test
     void reportsAPrimaryThatWasOverwrittenBeforeThisOperatorCouldObserveIt() {
         successor.replicaofNoOne();
         write(old, 40);
@@ -172,6 +229,12 @@ class DiscardedWritesIT {
         overwrite();
 
         assertThat(discards).isEmpty();
+    }
+
+    private void promoteAfterUnobservedWrites() {
+        write(old, 3);
+        await().until(() -> successor.dbSize() == 10);
+        successor.replicaofNoOne();
     }
 
     private void overwrite() {

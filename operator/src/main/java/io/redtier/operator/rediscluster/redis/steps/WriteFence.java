@@ -1,9 +1,10 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.operator.rediscluster.plan.Switchover.PAUSE;
+
 import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.runtime.protocol.InfoReply;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
@@ -18,8 +19,6 @@ import redis.clients.jedis.args.ClientPauseMode;
  * thread-safe.
  */
 final class WriteFence {
-
-    private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private record Change(MinReplicas before, MinReplicas fence) {}
 

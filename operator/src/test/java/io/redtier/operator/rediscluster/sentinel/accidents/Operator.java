@@ -31,6 +31,7 @@ import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
 import io.redtier.operator.status.Conditions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -225,6 +226,9 @@ final class Operator {
                     .allMatch(replica -> replica.data().offset()
                             >= switchover.primary().data().offset())) {
                 tier.switchOver(pod(switchover.primary()), pod(switchover.sentinel()));
+                if (!pod(switchover.primary()).isPrimary()) {
+                    histories = histories.afterSwitchover(switchover.primary().pod(), Duration.ZERO);
+                }
             }
         } else {
             throw tier.failure("the model does not know the step " + step);
