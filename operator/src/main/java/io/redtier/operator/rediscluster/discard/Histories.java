@@ -87,7 +87,7 @@ public final class Histories {
      */
     public Histories afterSwitchover(String pod, Duration took) {
         Map<String, History> next = new HashMap<>(byPod);
-        if (took.compareTo(Switchover.PAUSE) < 0) {
+        if (took.toMillis() < Switchover.PAUSE_MILLIS) {
             next.computeIfPresent(pod, (name, history) -> history.afterSwitchover());
         }
         return new Histories(next, unobserved, previous, agreements, List.of());

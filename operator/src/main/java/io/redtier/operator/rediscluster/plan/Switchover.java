@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.plan;
 
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -17,7 +16,7 @@ public record Switchover(NodeView primary, List<NodeView> replicas, SentinelView
     public static final String NAME = "Failover from ";
 
     /** How long the primary's writes stay paused unless the operator renews or ends the pause. */
-    public static final Duration PAUSE = Duration.ofSeconds(10);
+    public static final long PAUSE_MILLIS = 10_000;
 
     public Switchover {
         replicas = List.copyOf(replicas);

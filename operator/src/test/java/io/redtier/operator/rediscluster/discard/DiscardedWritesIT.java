@@ -167,7 +167,7 @@ class DiscardedWritesIT {
     void reportsASwitchoverThatOutlastedItsPause() {
         promoteAfterUnobservedWrites();
         write(old, 1);
-        histories = histories.afterSwitchover("shop-0", Switchover.PAUSE);
+        histories = histories.afterSwitchover("shop-0", Duration.ofMillis(Switchover.PAUSE_MILLIS));
 
         overwrite();
 

@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
-import static io.redtier.operator.rediscluster.plan.Switchover.PAUSE;
-
 import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.runtime.protocol.InfoReply;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
@@ -19,6 +19,8 @@ import redis.clients.jedis.args.ClientPauseMode;
  * thread-safe.
  */
 final class WriteFence {
+
+    private static final Duration PAUSE = Duration.ofMillis(Switchover.PAUSE_MILLIS);
 
     private record Change(MinReplicas before, MinReplicas fence) {}
 
