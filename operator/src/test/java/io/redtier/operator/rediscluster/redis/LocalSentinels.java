@@ -64,17 +64,17 @@ final class LocalSentinels implements AutoCloseable {
                 .atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(JedisException.class)
-                .until(() -> {
-                    ClusterView view = observe();
-                    Plan plan = Planner.plan(view, spec);
-                    plan.steps().stream()
-                            .filter(step -> !(step instanceof LabelRole))
-                            .forEach(step -> executor.execute(step, credentials));
-                    plan.primary().ifPresent(node -> primary = node.pod());
-                    return TopologyHealth.shortcomings(view, spec, plan.primary())
-                            .isEmpty();
-                });
+                .until(this::reconcile);
         return primary;
+    }
+
+    /** Reconciles once, and returns whether the topology lacked nothing. */
+    boolean reconcile() {
+        ClusterView view = observe();
+        Plan plan = Planner.plan(view, spec);
+        plan.steps().stream().filter(step -> !(step instanceof LabelRole)).forEach(this::execute);
+        plan.primary().ifPresent(node -> primary = node.pod());
+        return TopologyHealth.shortcomings(view, spec, plan.primary()).isEmpty();
     }
 
     void execute(Step step) {
@@ -132,6 +132,10 @@ final class LocalSentinels implements AutoCloseable {
 
     Jedis open(String pod) {
         return connections.redis(pods.ip(pod), credentials);
+    }
+
+    Jedis openSentinel(String pod) {
+        return connections.sentinel(pods.ip(pod), credentials);
     }
 
     @Override

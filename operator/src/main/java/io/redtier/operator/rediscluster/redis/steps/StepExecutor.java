@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -42,6 +43,8 @@ public class StepExecutor {
 
     /** Address, port and run ID of a sentinel that does not exist. */
     private static final String HELLO_SENDER = "127.0.0.1,1," + "0".repeat(40);
+
+    private static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private final Connections connections;
     private final ShardStepExecutor shards;
@@ -131,6 +134,10 @@ public class StepExecutor {
      * Lets a sentinel begin anew with this primary. Only a hello message can set the configuration epoch. The reset
      * removes the message's fictitious sender and keeps the epoch. All commands are sent together, so the sentinel has
      * not queried the primary before the reset, and discovers the replicas immediately after it.
+     *
+     * <p>Clients such as Jedis learn of a new primary only from an announcement, or when they subscribe again. REMOVE and
+     * MONITOR announce no switch, so the hello message is also sent before them. If the epoch does not rise, the
+     * sentinel would ignore that message, so its subscribers are disconnected instead.
      */
     private void watch(
             SentinelView sentinel,
@@ -142,9 +149,15 @@ public class StepExecutor {
         String port = String.valueOf(RedisPorts.REDIS);
         List<String> set = new ArrayList<>(List.of("SET", name));
         parameters(settings, credentials).forEach((key, value) -> set.addAll(List.of(key, value)));
+        String hello = HELLO_SENDER + "," + epoch + "," + name + "," + primary + "," + port + "," + epoch;
+        Optional<Watch> outdated = sentinel.watch().filter(watch -> !watch.ip().equals(primary));
         try (Jedis jedis = sentinel(sentinel, credentials);
                 Pipeline pipeline = jedis.pipelined()) {
             List<Response<Object>> replies = new ArrayList<>();
+            outdated.ifPresent(watch -> replies.add(
+                    epoch > watch.configEpoch()
+                            ? pipeline.sendCommand(Command.PUBLISH, HELLO_CHANNEL, hello)
+                            : pipeline.sendCommand(Command.CLIENT, "KILL", "TYPE", "pubsub")));
             if (sentinel.watch().isPresent()) {
                 replies.add(pipeline.sendCommand(Command.SENTINEL, "REMOVE", name));
             }
@@ -152,8 +165,7 @@ public class StepExecutor {
                     Command.SENTINEL, "MONITOR", name, primary, port, String.valueOf(settings.quorum())));
             replies.add(pipeline.sendCommand(Command.SENTINEL, set.toArray(String[]::new)));
             if (epoch > 0) {
-                String hello = HELLO_SENDER + "," + epoch + "," + name + "," + primary + "," + port + "," + epoch;
-                replies.add(pipeline.sendCommand(Command.PUBLISH, "__sentinel__:hello", hello));
+                replies.add(pipeline.sendCommand(Command.PUBLISH, HELLO_CHANNEL, hello));
                 replies.add(pipeline.sendCommand(Command.SENTINEL, "RESET", name));
             }
             pipeline.sync();
