@@ -46,10 +46,10 @@ public final class PromotionLabels {
         List<Step> steps = new ArrayList<>();
         for (NodeView node : nodes) {
             if (node != promoted && !node.roleLabel().isEmpty() && !node.terminating()) {
-                steps.add(new LabelRole(node, Labels.REPLICA, "the sentinels promoted " + promoted.pod()));
+                steps.add(new LabelRole(node, Labels.REPLICA, "a sentinel announced " + promoted.pod()));
             }
         }
-        steps.add(new LabelRole(promoted, Labels.PRIMARY, "the sentinels promoted this node"));
+        steps.add(new LabelRole(promoted, Labels.PRIMARY, "a sentinel announced this node as the primary"));
         return steps;
     }
 }
