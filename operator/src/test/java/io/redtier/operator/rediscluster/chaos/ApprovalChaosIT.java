@@ -120,7 +120,8 @@ class ApprovalChaosIT {
                                 .findFirst()
                                 .orElseThrow()
                                 .getPod());
-                String approval = offered(shop, isHeldBack, act, outdated);
+                // The ID covers the replication IDs, so it changes again when the new replica has synchronized.
+                String approval = offered(shop, isHeldBack.and(ApprovalChaosIT::hasHealthyTopology), act, outdated);
                 assertNothingComesOf(outdated, shop, isHeldBack);
 
                 approve(shop, approval);
@@ -186,6 +187,12 @@ class ApprovalChaosIT {
     private static boolean isDegraded(ClusterUnderTest shop, String reason) {
         return shop.condition("Degraded")
                 .filter(condition -> condition.getReason().equals(reason))
+                .isPresent();
+    }
+
+    private static boolean hasHealthyTopology(ClusterUnderTest shop) {
+        return shop.condition("TopologyHealthy")
+                .filter(condition -> condition.getStatus().equals("True"))
                 .isPresent();
     }
 
