@@ -21,7 +21,9 @@ def sentinels():
 
 
 def cluster():
-    return RedisCluster(host=binding["host"], port=int(binding["port"]), dynamic_startup_nodes=False, **login, **tls)
+    return RedisCluster(
+        host=binding["host"], port=int(binding["port"]), dynamic_startup_nodes=False, require_full_coverage=True, **login, **tls
+    )
 
 
 connect = {"service": service, "sentinels": sentinels, "cluster": cluster}
