@@ -8,6 +8,15 @@ echo start >/tmp/round
 # Netty would read /etc/hosts only once. Like the JVM, it now caches an address for 30 s.
 java="java -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.hostsFileRefreshInterval=30000000000"
 
+# A failover during a request can crash phpredis in Cluster mode (SIGSEGV). Like PHP-FPM, this replaces the process.
+supervise_php() {
+  while :; do
+    /opt/tools/phpredis/php phpredis.php "$@"
+    [ "$? $1" = "139 cluster" ] || return
+    echo "crashed $(cat /tmp/round)|phpredis|$1|$2"
+  done
+}
+
 node clients.js "$@" &
 python3 clients.py "$@" &
 $java JavaClients "$@" &
@@ -15,7 +24,7 @@ $java JavaClients "$@" &
 SERVICE_BINDING_ROOT=/bindings $java -cp '/opt/tools/spring-clients/classes:/opt/tools/spring-clients/*' Sessions "$1" &
 for kind in busy idle; do
   sh redis-cli.sh "$1" $kind &
-  /opt/tools/phpredis/php phpredis.php "$1" $kind &
+  supervise_php "$1" $kind &
   if [ "$1" = service ]; then
     export PYTHONPATH=/app:/opt/tools/celery/usr/lib/python3/dist-packages
     python3 -m celery --app celery_app worker --pool solo --queues $kind --hostname $kind >/tmp/celery-$kind.log 2>&1 &

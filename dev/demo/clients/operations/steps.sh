@@ -188,6 +188,8 @@ for name in "${CLUSTERS[@]}"; do
   operation "Crash without operator" crash_without_operator "$name"
   operation "Rolling update" roll "$name"
   [ "${WAYS[$name]}" != cluster ] || operation Resharding reshard "$name"
+  crashes=$(k logs "clients-$name" | grep -c '^crashed ') || :
+  [ "$crashes" = 0 ] || seen "$name: crashed PHP processes that were replaced: $crashes"
   k delete pod "clients-$name" >/dev/null
 done
 
