@@ -4,8 +4,8 @@ import runpy
 import sys
 import time
 
-from redis import Redis, RedisCluster
-from redis.exceptions import RedisClusterException, RedisError
+from redis import Redis, RedisCluster  # type: ignore[import]
+from redis.exceptions import RedisClusterException, RedisError  # type: ignore[import]
 
 logging.disable()
 sys.argv.pop(0)
