@@ -40,12 +40,14 @@ await_replicas() {
   seen "replicas of the RedisCluster: $1 ($TOOK_MS ms)"
 }
 
-# Keeps the replicas busy from the client pod until the autoscaler has asked for a second one.
+# Keeps the replicas busy from the client pod until there is a second one. Without load, the autoscaler could remove it
+# before it is ready.
 overload_replicas() {
   # shellcheck disable=SC2016
   k exec client -- sh -c 'rm -f /tmp/stop-reading; until [ -e /tmp/stop-reading ]; do
     redis-benchmark -h shop-read -a "$0" -c 2 -P 100 -n 200000 -q GET key-1 || exit; done' \
     "$(secret_value shop-auth password)" >/dev/null &
   did "the autoscaler asks for a second replica" k wait --for='jsonpath={.spec.replicas}=2' rdc/shop --timeout 4m
+  await_replicas 2
   k exec client -- touch /tmp/stop-reading
 }
