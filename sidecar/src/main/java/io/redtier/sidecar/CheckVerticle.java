@@ -62,7 +62,8 @@ final class CheckVerticle extends AbstractVerticle {
         http = server(new HttpServerOptions().setHttp2ClearTextEnabled(false), check)
                 .invalidRequestHandler(check::handleUnreadable);
         grpc = server(
-                new HttpServerOptions().setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)),
+                LoadShedding.limitResets(new HttpServerOptions())
+                        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)),
                 new RateLimitCalls(checker, statistics, spans));
         // Vert.x would share one server between equal ports, and takes a negative port for a distinct free one.
         Future.all(

@@ -13,6 +13,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,8 @@ public final class LoadShedding {
     private static final AttributeKey<ConnectionMemory> MEMORY = AttributeKey.valueOf("redtier-memory");
     private static final String METRIC = "redtier.sidecar.shed";
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_RESETS = 10_000;
+    private static final int RESET_WINDOW_SECONDS = 10;
 
     private final LoadLimits limits;
     private final String warning;
@@ -75,6 +78,15 @@ public final class LoadShedding {
     /** Counts and logs a connection or response that was aborted because its peer does not read. */
     public void recordStalledClient() {
         record(shedStalled, limits.stalled(), "connections that do not read their data");
+    }
+
+    /**
+     * Sets how many streams an HTTP/2 client may reset before its connection is closed. A gateway resets one for each user who
+     * leaves, and the default of 200 in 30 s would then abort the requests of its other users.
+     */
+    public static HttpServerOptions limitResets(HttpServerOptions options) {
+        return options.setHttp2RstFloodMaxRstFramePerWindow(MAX_RESETS)
+                .setHttp2RstFloodWindowDuration(RESET_WINDOW_SECONDS);
     }
 
     /** Makes a listening server take new connections only as fast as it can serve them, and only while they fit. */

@@ -86,7 +86,7 @@ public final class ProxyVerticle extends AbstractVerticle {
         TicketRefunds refunds = new TicketRefunds(limiter);
         IdleConnections idleConnections = new IdleConnections(UNFINISHED, IDLE);
         server = vertx.createHttpServer(idleConnections
-                .configure(new HttpServerOptions())
+                .configure(LoadShedding.limitResets(new HttpServerOptions()))
                 .setMaxHeaderSize(MAX_HEAD)
                 .setMaxInitialLineLength(MAX_HEAD)
                 .setHttp2ConnectionWindowSize(HTTP2_WINDOW)
