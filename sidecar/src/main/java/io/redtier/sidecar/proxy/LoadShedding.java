@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.util.AttributeKey;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.memory.MemoryBudget;
@@ -16,6 +17,8 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +47,7 @@ public final class LoadShedding {
     private final MemoryBudget memory;
     private final Counter shedStalled;
     private final Counter shedForCpu;
+    private final Map<EventLoop, Http2Pacer> pacers = new ConcurrentHashMap<>();
     private final AtomicInteger uploads = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARNING_INTERVAL);
@@ -97,7 +101,7 @@ public final class LoadShedding {
     void recordLackOfCpu() {
         shedForCpu.increment();
         if (isWarningDue()) {
-            LOG.warn("closing new connections because they arrive faster than this container can serve them;"
+            LOG.warn("closing connections because requests arrive faster than this container can serve them;"
                     + " raise its CPU request and limit, or add replicas");
         }
     }
@@ -120,6 +124,7 @@ public final class LoadShedding {
         }
         ConnectionMemory reserved = new ConnectionMemory(memory, this::recordShedConnection);
         channel.pipeline().addFirst(reserved);
+        channel.pipeline().addFirst(new Http2Gate(this::pacerOf, memory, this::recordLackOfCpu));
         channel.attr(MEMORY).set(reserved);
         channel.closeFuture().addListener(closed -> {
             connections.decrementAndGet();
@@ -136,6 +141,7 @@ public final class LoadShedding {
             connection.close();
         } else {
             channel.pipeline().get(ConnectionMemory.class).established(channel.pipeline());
+            channel.pipeline().get(Http2Gate.class).established();
             watchBuffer(connection);
             channel.pipeline()
                     .addFirst(new UploadGate(
@@ -165,12 +171,17 @@ public final class LoadShedding {
                 return;
             }
             recordShedRequest();
+            pacerOf(channel.eventLoop()).requestLost();
             onShed.handle(request);
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
                     // A gateway would take the status 200 of a gRPC response for a successful check.
                     .answerAsJson(request);
         };
+    }
+
+    private Http2Pacer pacerOf(EventLoop loop) {
+        return pacers.computeIfAbsent(loop, Http2Pacer::new);
     }
 
     StalledConnections stalled() {

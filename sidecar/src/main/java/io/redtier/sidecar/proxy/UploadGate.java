@@ -57,8 +57,10 @@ final class UploadGate extends ChannelDuplexHandler {
     public void channelReadComplete(ChannelHandlerContext context) {
         bytesInThisRead = 0;
         context.fireChannelReadComplete();
-        boolean waits =
-                context.channel().isActive() && !context.channel().config().isAutoRead();
+        boolean waits = context.channel().isActive()
+                && !context.channel().config().isAutoRead()
+                // An HTTP/2 connection is paused only by its gate, which counts what it holds.
+                && context.pipeline().get(Http2Gate.class) == null;
         if (waits && exceedsLimit(context)) {
             onShed.run();
             ChannelFuture unused = context.close();
