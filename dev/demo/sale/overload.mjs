@@ -1,7 +1,8 @@
-// node overload.mjs warm-up|overload ADDRESS PATH
+// node overload.mjs warm-up|overload ADDRESS PATH http1|http2
 // Reads 50 cached pages, at PATH followed by a number. "overload" measures what the instance can serve, offers three times that,
 // and then watches the latency. It prints the results as JSON.
 import {setTimeout as sleep} from 'node:timers/promises';
+import {sendHttp2} from './http2.mjs';
 import {arrive, countStatuses, forwardedFor, send, throughput} from './traffic.mjs';
 
 const PAGES = 50;
@@ -11,7 +12,8 @@ const TRIAL_USERS = 200;
 /** Longer than a liveness probe may fail. */
 const SECONDS = 70;
 
-const [action, address, path] = process.argv.slice(2);
+const [action, address, path, protocol] = process.argv.slice(2);
+const request = protocol === 'http2' ? sendHttp2 : send;
 let next = 0;
 
 /** Every tenth request is from a trial user, whose only request was spent in the warm-up. */
@@ -19,7 +21,7 @@ async function read() {
   const index = next++;
   const trial = index % 10 === 0;
   const sender = trial ? {...forwardedFor(CUSTOMERS + index / 10 % TRIAL_USERS), 'X-Plan': 'trial'} : forwardedFor(index % CUSTOMERS);
-  const {status, headers} = await send(address, 'GET', path + (1 + Math.floor(index / 10) % PAGES), sender);
+  const {status, headers} = await request(address, 'GET', path + (1 + Math.floor(index / 10) % PAGES), sender);
   return {status, trial, hit: /\bhit\b/.test(headers['x-cache'] ?? headers['cache-status'])};
 }
 

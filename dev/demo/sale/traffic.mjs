@@ -3,7 +3,7 @@ import {Agent, request} from 'node:http';
 import {setTimeout as sleep} from 'node:timers/promises';
 
 /** A client disconnects after this time. */
-const TIMEOUT = 5000;
+export const TIMEOUT = 5000;
 /** Further requests fail without being sent, as at a gateway. */
 const MAX_CONNECTIONS = 4000;
 
