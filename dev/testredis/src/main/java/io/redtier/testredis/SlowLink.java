@@ -26,6 +26,7 @@ public final class SlowLink implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Direction requests = new Direction();
     private final Direction replies = new Direction();
+    private volatile int target;
 
     /** No bytes mean the end of the stream. */
     private static final class Chunk {
@@ -39,6 +40,7 @@ public final class SlowLink implements AutoCloseable {
 
     /** Starts a link to a local port, without a bandwidth limit. */
     public SlowLink(int port, Duration roundTrip) {
+        target = port;
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try {
             listener = new ServerSocket(0, 256, loopback);
@@ -49,7 +51,7 @@ public final class SlowLink implements AutoCloseable {
             while (!listener.isClosed()) {
                 Socket client = register(listener.accept());
                 try {
-                    forward(client, register(new Socket(loopback, port)), roundTrip.toNanos());
+                    forward(client, register(new Socket(loopback, target)), roundTrip.toNanos());
                 } catch (IOException e) {
                     disconnect(client);
                 }
@@ -59,6 +61,11 @@ public final class SlowLink implements AutoCloseable {
 
     public String address() {
         return "127.0.0.1:" + listener.getLocalPort();
+    }
+
+    /** Sends new connections to another port and keeps the open ones, as a Service does when a pod becomes unready. */
+    public void redirect(int port) {
+        target = port;
     }
 
     public void limitRequests(long bytesPerSecond) {
