@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * bring any number of requests. Rejecting single requests would cost almost as much CPU as serving them from the cache.
  *
  * <p>Time is divided into rounds. A round ends with a timer, which is late if the event loop is busy. An overload begins when
- * rounds are slow and requests are lost, so clients that wait for their responses cause none. Times are those of
+ * rounds are slow and a large share of the requests is lost, so clients that wait cause none. Times are those of
  * {@link System#nanoTime}. Not thread-safe.
  */
 final class Http2Overload {
@@ -23,9 +23,14 @@ final class Http2Overload {
     private static final long RECOVERY = TimeUnit.SECONDS.toNanos(5);
     /** Fewer lost requests in two rounds are no evidence of an overload. */
     private static final int MIN_LOSSES = 16;
+    /** Of the requests that were open in two rounds. Some clients leave under any load. */
+    private static final double MIN_LOST_SHARE = 0.25;
 
     private long roundStart;
     private boolean previousWasSlow;
+    private int open;
+    private int ended;
+    private int previousEnded;
     private int losses;
     private int previousLosses;
     private boolean overloaded;
@@ -38,6 +43,18 @@ final class Http2Overload {
         roundStart = now;
         losses = 0;
         previousLosses = 0;
+        ended = 0;
+        previousEnded = 0;
+    }
+
+    void requestStarted() {
+        open++;
+    }
+
+    /** Notes the end of any request, also of a lost one. */
+    void requestEnded() {
+        open--;
+        ended++;
     }
 
     /** Notes that a client has left before its response began, or that a request was rejected for lack of room. */
@@ -47,7 +64,7 @@ final class Http2Overload {
 
     /** Whether new connections must wait. One slow round can be a pause of the process, and losses alone a slow app. */
     boolean isOverloaded(long now) {
-        if (!overloaded && previousWasSlow && isSlow(now) && previousLosses + losses >= MIN_LOSSES) {
+        if (!overloaded && previousWasSlow && isSlow(now) && losesManyRequests()) {
             overloaded = true;
             lastPressure = now;
             lastAdmission = now;
@@ -72,6 +89,8 @@ final class Http2Overload {
         }
         overloaded = isOverloaded(now) && now - lastPressure < RECOVERY;
         previousWasSlow = isSlow(now);
+        previousEnded = ended;
+        ended = 0;
         previousLosses = losses;
         losses = 0;
         roundStart = now;
@@ -81,6 +100,10 @@ final class Http2Overload {
     /** Whether rounds may stop until further data arrives. */
     boolean isSettled() {
         return !overloaded && !previousWasSlow;
+    }
+
+    private boolean losesManyRequests() {
+        return previousLosses + losses >= Math.max(MIN_LOSSES, MIN_LOST_SHARE * (previousEnded + ended + open));
     }
 
     private boolean isSlow(long now) {

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.ArrayDeque;
@@ -45,8 +46,22 @@ final class Http2Pacer extends Http2ConnectionAdapter {
         overload.requestLost();
     }
 
+    /** Follows the streams of a connection. One that was upgraded from HTTP/1 already has a stream. */
+    void watch(Http2Connection connection) {
+        for (int i = 0; i < connection.numActiveStreams(); i++) {
+            overload.requestStarted();
+        }
+        connection.addListener(this);
+    }
+
+    @Override
+    public void onStreamActive(Http2Stream stream) {
+        overload.requestStarted();
+    }
+
     @Override
     public void onStreamClosed(Http2Stream stream) {
+        overload.requestEnded();
         if (!stream.isHeadersSent()) {
             requestLost();
         }

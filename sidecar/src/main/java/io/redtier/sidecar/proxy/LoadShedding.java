@@ -16,6 +16,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -171,7 +172,9 @@ public final class LoadShedding {
                 return;
             }
             recordShedRequest();
-            pacerOf(channel.eventLoop()).requestLost();
+            if (request.version() == HttpVersion.HTTP_2) {
+                pacerOf(channel.eventLoop()).requestLost();
+            }
             onShed.handle(request);
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")

@@ -47,7 +47,10 @@ class Http2OverloadIT {
     @BeforeEach
     void startTwoUploadsAndSlowDown() throws IOException {
         LoadShedding shedding = new LoadShedding(new LoadLimits(1000, 1000, 1000, 1000), memory, () -> 0, meters);
-        server = vertx.createHttpServer(LoadShedding.limitResets(new HttpServerOptions()))
+        HttpServerOptions options = new HttpServerOptions();
+        // The clients ignore this setting.
+        options.getInitialSettings().setMaxConcurrentStreams(10_000);
+        server = vertx.createHttpServer(LoadShedding.limitResets(options))
                 .connectionHandler(shedding::accept)
                 .requestHandler(request -> {
                     started.add(request);
@@ -79,13 +82,17 @@ class Http2OverloadIT {
     }
 
     @Test
-    void clientsThatWaitAreAllServed() {
+    void clientsThatCancelATenthOfTheirRequestsAreAllServed() throws IOException {
+        connectAndSend(4);
         PATIENTLY.until(() -> {
             for (RawHttp2Client client : clients) {
-                client.finish(client.start());
+                for (int i = 0; i < 9; i++) {
+                    client.finish(client.start());
+                }
+                client.abandon(1);
                 client.flush();
             }
-            return clients.stream().allMatch(client -> client.answered.size() >= 30);
+            return clients.stream().allMatch(client -> client.answered.size() >= 200);
         });
 
         assertThat(clients).noneMatch(RawHttp2Client::mustLeave);

@@ -19,6 +19,23 @@ class Http2OverloadTest {
     }
 
     @Test
+    void lossesCountAsAShareOfTheRecentRequests() {
+        IntStream.range(0, 1500).forEach(i -> overload.requestStarted());
+        for (int i = 0; i < 20; i++) {
+            for (int answered = 0; answered < 500; answered++) {
+                overload.requestEnded();
+                overload.requestStarted();
+            }
+            round(2000, 60, 0);
+            assertThat(overload.isOverloaded(now)).isFalse();
+        }
+
+        round(2000, 500, 0);
+
+        assertThat(overload.isOverloaded(now)).isTrue();
+    }
+
+    @Test
     void aPauseOfTheProcessOrASlowAppIsNoOverload() {
         round(100, 500, 0);
         round(10_000, 500, 0);
