@@ -124,7 +124,7 @@ public final class LoadShedding {
             return false;
         }
         ConnectionMemory reserved = new ConnectionMemory(memory, this::recordShedConnection);
-        channel.pipeline().addFirst(reserved);
+        channel.pipeline().addFirst(reserved, new UpgradeFilter());
         channel.pipeline().addFirst(new Http2Gate(this::pacerOf, memory, this::recordLackOfCpu));
         channel.attr(MEMORY).set(reserved);
         channel.closeFuture().addListener(closed -> {

@@ -1,0 +1,62 @@
+package io.redtier.sidecar.proxy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.vertx.core.http.impl.Http1xOrH2CHandler;
+import io.vertx.core.http.impl.Http1xUpgradeToH2CHandler;
+
+/**
+ * Keeps a connection on HTTP/1.1 if its first request asks for HTTP/2 and is an upload. Vert.x would read that body without flow
+ * control, and would switch protocols before a 100 (Continue). One per connection.
+ */
+final class UpgradeFilter extends ChannelInboundHandlerAdapter {
+    /** About the flow control window of a stream. */
+    private static final long MAX_BODY = 64 << 10;
+
+    /** Vert.x builds its pipeline as soon as it knows the protocol, and must not decode a request in the same call. */
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf data = (ByteBuf) message;
+        ChannelPipeline pipeline = context.pipeline();
+        while (data.isReadable() && isDetectingProtocol(pipeline)) {
+            context.fireChannelRead(data.readBytes(1));
+        }
+        ChannelHandlerContext upgrade = pipeline.context(Http1xUpgradeToH2CHandler.class);
+        if (upgrade != null) {
+            pipeline.addBefore(upgrade.name(), null, new FirstRequest());
+        }
+        if (!isDetectingProtocol(pipeline)) {
+            pipeline.remove(this);
+        }
+        context.fireChannelRead(data);
+    }
+
+    private static boolean isDetectingProtocol(ChannelPipeline pipeline) {
+        return pipeline.get(Http1xOrH2CHandler.class) != null;
+    }
+
+    private static boolean canUpgrade(HttpRequest request) {
+        return request.decoderResult().isSuccess()
+                && !HttpUtil.is100ContinueExpected(request)
+                && !HttpUtil.isTransferEncodingChunked(request)
+                && HttpUtil.getContentLength(request, 0L) <= MAX_BODY;
+    }
+
+    private static final class FirstRequest extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            if (message instanceof HttpRequest request
+                    && request.headers().contains(HttpHeaderNames.UPGRADE, "h2c", true)
+                    && !canUpgrade(request)) {
+                request.headers().remove(HttpHeaderNames.UPGRADE);
+            }
+            context.pipeline().remove(this);
+            context.fireChannelRead(message);
+        }
+    }
+}
