@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -61,6 +62,21 @@ class UpgradeWithBodyIT {
         assertThat(send(HttpClient.newHttpClient(), small))
                 .returns("5 bytes", HttpResponse::body)
                 .returns(HttpClient.Version.HTTP_2, HttpResponse::version);
+    }
+
+    @Test
+    void laterUploadsOfAnUpgradedConnectionCountInTheMemoryBudget() throws Exception {
+        HttpClient client = HttpClient.newHttpClient();
+        assertThat(send(client, post("/upload", BodyPublishers.noBody())).version())
+                .isEqualTo(HttpClient.Version.HTTP_2);
+        sidecar.origin.answer("/unread", HttpServerRequest::pause);
+        BodyPublisher large = BodyPublishers.ofByteArrays(Collections.nCopies(100, new byte[1_000_000]));
+        for (int i = 0; i < 20; i++) {
+            var unused = client.sendAsync(post("/unread", large).build(), BodyHandlers.discarding());
+        }
+
+        // Each has a stalled connection to the app, and at least half a flow control window of its body.
+        ApiWorld.patiently().until(() -> sidecar.metric("memory_reserved_bytes") > 20 * (128 + 32) * 1024);
     }
 
     private HttpRequest.Builder post(String target, BodyPublisher body) {

@@ -60,7 +60,7 @@ final class Http2Gate extends ChannelInboundHandlerAdapter {
         if (http2 == null) {
             context.pipeline().remove(this);
         } else {
-            pacer.watch(http2.connection());
+            http2.connection().addListener(pacer);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.ArrayDeque;
@@ -44,14 +43,6 @@ final class Http2Pacer extends Http2ConnectionAdapter {
 
     void requestLost() {
         overload.requestLost();
-    }
-
-    /** Follows the streams of a connection. One that was upgraded from HTTP/1 already has a stream. */
-    void watch(Http2Connection connection) {
-        for (int i = 0; i < connection.numActiveStreams(); i++) {
-            overload.requestStarted();
-        }
-        connection.addListener(this);
     }
 
     @Override

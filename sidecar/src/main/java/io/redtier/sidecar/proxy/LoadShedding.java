@@ -140,6 +140,13 @@ public final class LoadShedding {
         Channel channel = ((ConnectionBase) connection).channel();
         if (channel.pipeline().get(ConnectionMemory.class) == null && !tryOpen(channel, false)) {
             connection.close();
+        } else if (UpgradeFilter.isUpgrading(channel.pipeline())) {
+            // It gets no gate, because some clients that upgrade abort their open requests at a GOAWAY.
+            UpgradeFilter.afterUpgrade(channel, () -> {
+                ConnectionMemory reserved = channel.attr(MEMORY).get();
+                reserved.established(channel.pipeline().addFirst(reserved));
+                watchBuffer(connection);
+            });
         } else {
             channel.pipeline().get(ConnectionMemory.class).established(channel.pipeline());
             channel.pipeline().get(Http2Gate.class).established();

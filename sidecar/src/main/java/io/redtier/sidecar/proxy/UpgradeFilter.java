@@ -1,12 +1,14 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.http.impl.Http1xOrH2CHandler;
 import io.vertx.core.http.impl.Http1xUpgradeToH2CHandler;
 
@@ -17,6 +19,25 @@ import io.vertx.core.http.impl.Http1xUpgradeToH2CHandler;
 final class UpgradeFilter extends ChannelInboundHandlerAdapter {
     /** About the flow control window of a stream. */
     private static final long MAX_BODY = 64 << 10;
+
+    static boolean isUpgrading(ChannelPipeline pipeline) {
+        return pipeline.get(Http1xUpgradeToH2CHandler.class) != null
+                && pipeline.get(Http2ConnectionHandler.class) != null;
+    }
+
+    /** Runs {@code action} when Vert.x has completed an upgrade, which removes all other handlers from the pipeline. */
+    static void afterUpgrade(Channel channel, Runnable action) {
+        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void handlerRemoved(ChannelHandlerContext context) {
+                context.executor().execute(() -> {
+                    if (channel.isActive()) {
+                        action.run();
+                    }
+                });
+            }
+        });
+    }
 
     /** Vert.x builds its pipeline as soon as it knows the protocol, and must not decode a request in the same call. */
     @Override
