@@ -77,6 +77,16 @@ class ClientBacklogsIT {
     }
 
     @Test
+    void countsALeaseOfTheLocalApiUntilItExpires() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            String read = "GET /v1/caches/values/keys/" + "k".repeat(1000) + i;
+            patiently().until(() -> call(sidecar.apiPort, read, "").contains("\"lease\""));
+        }
+
+        assertThat(sidecar.metric(RESERVED)).isGreaterThan(40_000);
+    }
+
+    @Test
     void resetsHttp2StreamsThatAreNotRead() throws IOException {
         for (int i = 0; i < 4; i++) {
             Socket client = send(open(), HTTP2);

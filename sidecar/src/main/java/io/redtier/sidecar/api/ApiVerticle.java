@@ -96,7 +96,7 @@ public final class ApiVerticle extends AbstractVerticle {
 
     private void addRoutes() {
         Handles handles = new Handles(redtier);
-        Leases leases = new Leases(vertx, limits.leases());
+        Leases leases = new Leases(vertx, limits.leases(), memory);
         RequestBodies bodies = new RequestBodies(limits, memory, shed);
         ByteBudget responses = new ByteBudget(limits.bodyBytes(), memory);
         CacheReads reads = new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed);
@@ -108,7 +108,7 @@ public final class ApiVerticle extends AbstractVerticle {
         routes.addAll(lockLeases.routes());
         routes.addAll(new Limits(handles, bodies).routes());
         routes.addAll(new Jobs(handles, bodies, responses, limits.transfer(), deliveries).routes());
-        routes.addAll(new JobEventStreams(handles, streams, limits.transfer()).routes());
+        routes.addAll(new JobEventStreams(handles, streams, limits.transfer(), memory).routes());
     }
 
     private void accept(HttpConnection connection) {

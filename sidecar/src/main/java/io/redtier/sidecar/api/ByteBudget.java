@@ -11,6 +11,8 @@ import java.util.Deque;
 final class ByteBudget {
     /** A body is in memory both as received and as sent. */
     private static final long COPIES = 2;
+    /** Parsing and encoding make further copies, so a larger body waits for the others unless the budget has spare room. */
+    private static final int LARGE = 256 << 10;
 
     private final MemoryBudget memory;
     private final int total;
@@ -71,7 +73,8 @@ final class ByteBudget {
     /** One call at a time proceeds even if the shared budget is full, so that a waiting call is always woken. */
     private boolean tryTake(int bytes, int ownBytes) {
         boolean alone = free + ownBytes == total;
-        if (bytes > free || (!alone && COPIES * bytes > Math.max(0, memory.free(Priority.ACCEPTED)))) {
+        Priority priority = bytes > LARGE ? Priority.BACKLOG : Priority.ACCEPTED;
+        if (bytes > free || (!alone && COPIES * bytes > Math.max(0, memory.free(priority)))) {
             return false;
         }
         memory.reserve(COPIES * bytes);

@@ -4,6 +4,7 @@ import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -21,12 +22,14 @@ final class JobEventStreams {
     /** What the pending write of a line takes in addition to its text. */
     private static final int BYTES_PER_WRITE = 1024;
 
+    private final MemoryBudget budget;
     private final Handles handles;
     private final Capacity capacity;
     private final Duration transfer;
 
     /** @param transfer a caller that reads nothing for this long is disconnected */
-    JobEventStreams(Handles handles, Capacity capacity, Duration transfer) {
+    JobEventStreams(Handles handles, Capacity capacity, Duration transfer, MemoryBudget budget) {
+        this.budget = budget;
         this.transfer = transfer;
         this.handles = handles;
         this.capacity = capacity;
@@ -39,6 +42,8 @@ final class JobEventStreams {
     private void open(Call call) {
         Queue<RawJson> queue = handles.queue(call.name());
         capacity.takeFor(call);
+        budget.reserve(UNSENT_BYTES);
+        call.onFinish(() -> budget.release(UNSENT_BYTES));
         new Subscriber(call).start(queue);
     }
 

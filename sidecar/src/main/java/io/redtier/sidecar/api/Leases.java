@@ -4,6 +4,7 @@ import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -13,6 +14,12 @@ import java.util.UUID;
 
 /** Keeps the cache leases that callers hold between their read and their write. For one event loop. */
 final class Leases {
+    /** The objects of a lease, here and in the library. */
+    private static final int LEASE_BYTES = 1 << 10;
+    /** The key is also part of the names in Redis. */
+    private static final long KEY_COPIES = 3;
+
+    private final MemoryBudget memory;
     private final Vertx vertx;
     private final int limit;
     private final Map<String, Open> open = new HashMap<>();
@@ -33,7 +40,8 @@ final class Leases {
         }
     }
 
-    Leases(Vertx vertx, int limit) {
+    Leases(Vertx vertx, int limit, MemoryBudget memory) {
+        this.memory = memory;
         this.vertx = vertx;
         this.limit = limit;
     }
@@ -51,11 +59,24 @@ final class Leases {
         // The lease in Redis expires at the same time.
         long timer = vertx.setTimer(policy.stampedeProtection().lease().toMillis(), late -> expire(id));
         open.put(id, new Open(call.name(), call.key(), lease, timer));
+        memory.reserve(bytesOf(call.key()));
         return id;
     }
 
+    private static long bytesOf(String key) {
+        return LEASE_BYTES + KEY_COPIES * key.length();
+    }
+
+    private Open close(String id) {
+        Open closed = open.remove(id);
+        if (closed != null) {
+            memory.release(bytesOf(closed.key()));
+        }
+        return closed;
+    }
+
     private void expire(String id) {
-        expired.put(id, open.remove(id));
+        expired.put(id, close(id));
         if (expired.size() > limit) {
             expired.remove(expired.keySet().iterator().next());
         }
@@ -67,7 +88,7 @@ final class Leases {
         if (found == null || !found.cache().equals(call.name()) || !found.key().equals(call.key())) {
             throw unknown(call);
         }
-        open.remove(id);
+        close(id);
         vertx.cancelTimer(found.timer());
         return new Taken(found.lease(), expired.remove(id) != null);
     }
