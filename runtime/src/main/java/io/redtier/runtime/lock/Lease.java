@@ -5,6 +5,7 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
@@ -50,14 +51,14 @@ final class Lease implements LockHandle, ManualLease {
     private final long acquiredAt;
     private final LockMeters meters;
     private final Time time;
-    private final LockMaintenance maintenance;
+    private final ScheduledCalls maintenance;
     private final OrphanedLockOwners orphans;
     /** Changes are guarded by this. */
     private volatile ProcessLock held;
 
     private volatile State state = State.HELD;
     /** Guarded by this, like changes of the state. */
-    private LockMaintenance.Task renewal;
+    private ScheduledCalls.Task renewal;
 
     private Future<?> expiryCheck;
     private Runnable callback;
@@ -67,7 +68,7 @@ final class Lease implements LockHandle, ManualLease {
             ProcessLock held,
             Issuer issuer,
             Time time,
-            LockMaintenance maintenance,
+            ScheduledCalls maintenance,
             OrphanedLockOwners orphans,
             LockMeters meters) {
         this.held = held;
@@ -105,7 +106,7 @@ final class Lease implements LockHandle, ManualLease {
     }
 
     /** Renews the lease in its current location. */
-    private final class Renewal extends LockMaintenance.Task {
+    private final class Renewal extends ScheduledCalls.Task {
         private final LockKey lock;
         private long startedAt;
 
@@ -114,7 +115,7 @@ final class Lease implements LockHandle, ManualLease {
         }
 
         @Override
-        ScriptCall call() {
+        protected ScriptCall call() {
             if (!checkHeld()) {
                 return null;
             }
@@ -123,7 +124,7 @@ final class Lease implements LockHandle, ManualLease {
         }
 
         @Override
-        long onReply(Object reply) {
+        protected long onReply(Object reply) {
             if (reply instanceof RedisUnavailableException e) {
                 LOG.debug("the lease of {} could not be renewed yet: {}", key(), e.getMessage());
                 expiryCheck();
@@ -151,7 +152,7 @@ final class Lease implements LockHandle, ManualLease {
     }
 
     /** Acquires the lock in the location of a newer policy document, and continues there. */
-    private final class Relocation extends LockMaintenance.Task {
+    private final class Relocation extends ScheduledCalls.Task {
         private final LockKey lock;
         private final Renewal currentRenewal;
         private long startedAt;
@@ -162,7 +163,7 @@ final class Lease implements LockHandle, ManualLease {
         }
 
         @Override
-        ScriptCall call() {
+        protected ScriptCall call() {
             if (!checkHeld()) {
                 return null;
             }
@@ -171,7 +172,7 @@ final class Lease implements LockHandle, ManualLease {
         }
 
         @Override
-        long onReply(Object reply) {
+        protected long onReply(Object reply) {
             if (reply instanceof RedisUnavailableException) {
                 // The renewals in the current location try again.
                 start(currentRenewal, 0);

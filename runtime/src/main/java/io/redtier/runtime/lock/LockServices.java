@@ -1,20 +1,21 @@
 package io.redtier.runtime.lock;
 
 import io.redtier.runtime.Time;
+import io.redtier.runtime.redis.ScheduledCalls;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Holds what all locks of a process share. Thread-safe. */
 public final class LockServices {
-    private final LockMaintenance maintenance;
+    private final ScheduledCalls maintenance;
     private final OrphanedLockOwners orphans;
 
     /** @param executor its threads are those that talk to Redis; closed by who made it */
     public LockServices(Time time, ScheduledExecutorService executor) {
-        this.maintenance = new LockMaintenance(time, executor);
+        this.maintenance = new ScheduledCalls(time, executor);
         this.orphans = new OrphanedLockOwners(maintenance);
     }
 
-    LockMaintenance maintenance() {
+    ScheduledCalls maintenance() {
         return maintenance;
     }
 

@@ -3,6 +3,7 @@ package io.redtier.runtime.lock;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,11 +31,11 @@ final class OrphanedLockOwners {
      */
     private static final int MAX_FAILURES = 150;
 
-    private final LockMaintenance maintenance;
+    private final ScheduledCalls maintenance;
     private final Map<LockKey, List<String>> owners = new HashMap<>();
     private int count;
 
-    OrphanedLockOwners(LockMaintenance maintenance) {
+    OrphanedLockOwners(ScheduledCalls maintenance) {
         this.maintenance = maintenance;
     }
 
@@ -93,7 +94,7 @@ final class OrphanedLockOwners {
     }
 
     /** Repeats a release until Redis has confirmed it. */
-    final class DelayedRelease extends LockMaintenance.Task {
+    final class DelayedRelease extends ScheduledCalls.Task {
         private final LockKey lock;
         private final String owner;
         private long pause = FIRST_PAUSE_NANOS;
@@ -106,12 +107,12 @@ final class OrphanedLockOwners {
         }
 
         @Override
-        ScriptCall call() {
+        protected ScriptCall call() {
             return lock.releaseCall(owner);
         }
 
         @Override
-        long onReply(Object reply) {
+        protected long onReply(Object reply) {
             if (reply instanceof RedisUnavailableException) {
                 failures++;
             } else if (!confirmed) {

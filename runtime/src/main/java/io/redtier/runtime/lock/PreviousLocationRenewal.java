@@ -1,6 +1,7 @@
 package io.redtier.runtime.lock;
 
 import io.redtier.runtime.Time;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,7 @@ import java.util.function.BooleanSupplier;
  * Renews a held lock also where the previous policy document had it, as long as other processes may still use that
  * document.
  */
-final class PreviousLocationRenewal extends LockMaintenance.Task {
+final class PreviousLocationRenewal extends ScheduledCalls.Task {
     /** By then all processes have the newer document. */
     private static final long OVERLAP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -36,12 +37,12 @@ final class PreviousLocationRenewal extends LockMaintenance.Task {
     }
 
     @Override
-    ScriptCall call() {
+    protected ScriptCall call() {
         return isOver() ? null : lock.renewCall(owner, lease);
     }
 
     @Override
-    long onReply(Object reply) {
+    protected long onReply(Object reply) {
         return isOver() ? -1 : lease.toNanos() / 3;
     }
 }

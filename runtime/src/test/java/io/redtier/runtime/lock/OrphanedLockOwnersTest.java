@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.redis.ScheduledCalls;
 import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,7 +17,7 @@ class OrphanedLockOwnersTest {
     private static final Object SILENCE = new RedisUnavailableException("shop/shop", "no reply in time", null);
 
     private final OrphanedLockOwners orphans =
-            new OrphanedLockOwners(new LockMaintenance(Time.system(), new ScheduledThreadPoolExecutor(0) {
+            new OrphanedLockOwners(new ScheduledCalls(Time.system(), new ScheduledThreadPoolExecutor(0) {
                 @Override
                 public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
                     return null; // The test asks by itself.

@@ -1,10 +1,7 @@
-package io.redtier.runtime.lock;
+package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
-import io.redtier.runtime.redis.PipelinedCalls;
-import io.redtier.runtime.redis.RedisConnection;
-import io.redtier.runtime.redis.ScriptCall;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews and releases locks in the background. Calls that are due are sent in one batch, so that thousands of leases
+ * Renews and releases leases in the background. Calls that are due are sent in one batch, so that thousands of leases
  * are renewed in time. Each Redis has its own batches: one that hangs does not delay the others. Thread-safe.
  */
-public final class LockMaintenance {
-    private static final Logger LOG = LoggerFactory.getLogger(LockMaintenance.class);
+public final class ScheduledCalls {
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledCalls.class);
     /** Tasks that are due within this time after another go into the same batch. */
     private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** Calls per round trip: Redis runs them without a pause, for some ms at most. */
@@ -39,13 +36,13 @@ public final class LockMaintenance {
     private final Map<RedisConnection, TaskQueue> queues = new HashMap<>();
 
     /** @param executor calls Redis; closed by the caller */
-    public LockMaintenance(Time time, ScheduledExecutorService executor) {
+    public ScheduledCalls(Time time, ScheduledExecutorService executor) {
         this.time = time;
         this.executor = executor;
     }
 
     /** A call to Redis that is sent once or periodically. Used by one thread at a time. */
-    abstract static class Task {
+    public abstract static class Task {
         /** Of {@link Time#nanoTime}; guarded by the queues, like all fields. */
         private long due;
 
@@ -53,7 +50,7 @@ public final class LockMaintenance {
         private boolean waiting;
 
         /** The call to send now; null ends the task. */
-        abstract ScriptCall call();
+        protected abstract ScriptCall call();
 
         /**
          * Handles the reply.
@@ -61,23 +58,23 @@ public final class LockMaintenance {
          * @param reply as of {@link RedisConnection#eval}, or a {@link RedisUnavailableException}
          * @return delay in ns until the next call; below 0: none
          */
-        abstract long onReply(Object reply);
+        protected abstract long onReply(Object reply);
     }
 
     /** Whether tasks are no longer run. */
-    boolean isClosed() {
+    public boolean isClosed() {
         return executor.isShutdown();
     }
 
     /** Schedules a task. */
-    void add(RedisConnection redis, long after, Task task) {
+    public void add(RedisConnection redis, long after, Task task) {
         synchronized (queues) {
             queues.computeIfAbsent(redis, TaskQueue::new).add(task, time.nanoTime() + after);
         }
     }
 
     /** Removes a task, unless its call is under way. */
-    void remove(RedisConnection redis, Task task) {
+    public void remove(RedisConnection redis, Task task) {
         synchronized (queues) {
             TaskQueue queue = queues.get(redis);
             if (queue != null && task.waiting) {
@@ -88,12 +85,12 @@ public final class LockMaintenance {
     }
 
     /** Runs a short action that throws nothing after some ns; null if this is closed. */
-    Future<?> after(long nanos, Runnable task) {
+    public Future<?> after(long nanos, Runnable task) {
         while (true) {
             try {
                 return executor.schedule(task, Math.max(0, nanos), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("this Redtier instance is closed, so lock leases are left to expire");
+                LOG.debug("this Redtier instance is closed, so leases are left to expire");
                 return null;
             } catch (OutOfMemoryError e) {
                 // Nothing else would run the action.
@@ -143,7 +140,7 @@ public final class LockMaintenance {
                 work();
             } catch (RuntimeException | Error e) {
                 // Such as a temporary lack of memory. Nothing else would run the queue again.
-                LOG.error("lock maintenance failed, retrying", e);
+                LOG.error("lease maintenance failed, retrying", e);
                 Future<?> unused = after(RETRY_NANOS, this::run);
             }
         }
@@ -159,7 +156,7 @@ public final class LockMaintenance {
                     next = send(due, next);
                 }
             } catch (RuntimeException | Error e) {
-                LOG.error("a batch of lock maintenance calls failed, retrying", e);
+                LOG.error("a batch of lease maintenance calls failed, retrying", e);
                 due.subList(next, due.size()).forEach(task -> reschedule(task, RETRY_NANOS));
             } finally {
                 end();
@@ -237,9 +234,9 @@ public final class LockMaintenance {
             try {
                 return PipelinedCalls.eval(redis, calls, () -> {});
             } catch (RuntimeException | Error e) {
-                LOG.error("a round trip for lock maintenance failed, retrying", e);
+                LOG.error("a round trip for lease maintenance failed, retrying", e);
                 return Collections.nCopies(
-                        calls.size(), new RedisUnavailableException("of a lock", String.valueOf(e), e));
+                        calls.size(), new RedisUnavailableException("of a lease", String.valueOf(e), e));
             }
         }
 
@@ -248,7 +245,7 @@ public final class LockMaintenance {
             try {
                 reschedule = task.onReply(reply);
             } catch (RuntimeException | Error e) {
-                LOG.error("handling a reply for a lock failed, retrying", e);
+                LOG.error("handling a reply for a lease failed, retrying", e);
             }
             if (reschedule >= 0) {
                 reschedule(task, reschedule);
