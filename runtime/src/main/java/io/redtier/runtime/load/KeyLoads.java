@@ -30,7 +30,7 @@ final class KeyLoads {
     private final LoadGate gate;
     private final Supplier<StampedeProtection> policy;
 
-    /** The keys that have a load or waiters. Guarded by this, like all mutable state. */
+    /** The keys that have a load, waiters or an overtaken lease. Guarded by this, like all mutable state. */
     private final Map<String, Key> keys = new HashMap<>();
 
     private long waiterNumber;

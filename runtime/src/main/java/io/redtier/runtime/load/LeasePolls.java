@@ -8,6 +8,9 @@ final class LeasePolls {
     /** Polls are one to two of these apart. All keys use the same grid, so that a bulk read asks for them together. */
     private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** How long an overtaken loader is remembered after the last request. */
+    private static final long RETENTION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** The waiter whose request is in flight, or null. */
     private Waiter asker;
 
@@ -30,6 +33,35 @@ final class LeasePolls {
 
     /** Whether the last load has stored nothing, so that waiting for another instance has no purpose. */
     private boolean futile;
+
+    /** A loader in another instance that took longer than {@code maxWait} plus a whole load, and has probably died; or null. */
+    private String overtaken;
+
+    /** Returns the state for a key that has no callers left. Only an overtaken loader concerns later callers. */
+    LeasePolls reset(long now) {
+        LeasePolls next = new LeasePolls();
+        if (now - retentionEnd() < 0) {
+            next.overtaken = overtaken;
+            next.askedAt = askedAt;
+        }
+        return next;
+    }
+
+    long retentionEnd() {
+        return askedAt + RETENTION_NANOS;
+    }
+
+    String otherLoader() {
+        return otherLoader;
+    }
+
+    void overtook(String loader) {
+        overtaken = loader;
+    }
+
+    boolean hasOvertaken() {
+        return overtaken != null;
+    }
 
     void joined(Waiter waiter) {
         joined = waiter.number();
@@ -64,7 +96,7 @@ final class LeasePolls {
     }
 
     boolean isFutile() {
-        return futile;
+        return futile || (overtaken != null && overtaken.equals(otherLoader));
     }
 
     /** Returns the earliest time of the next request. */
@@ -91,6 +123,7 @@ final class LeasePolls {
         } else if (answer != null) {
             futile = answer instanceof LeaseAnswer.Denied;
             otherLoader = null;
+            overtaken = null;
         }
         answered = covered;
         pausing = true;
@@ -104,6 +137,7 @@ final class LeasePolls {
         if (found) {
             futile = false;
             otherLoader = null;
+            overtaken = null;
         }
     }
 

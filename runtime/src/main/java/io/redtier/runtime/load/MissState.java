@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>One caller at a time asks Redis, on behalf of all.
  *   <li>One load runs at a time. It starts when a caller gets the lease, has waited for {@code maxWait}, expects nothing of
- *       Redis, or has seen a load end that stored nothing.
+ *       Redis, or has seen a load end that stored nothing. Callers do not wait again for a lease that has outlasted
+ *       {@code maxWait} and such a load.
  *   <li>A caller gets the outcome only of a load that started after its call began. After two such loads without a value, it
  *       gets their failure or loads alone.
  * </ul>
@@ -41,8 +42,11 @@ final class MissState {
     /** How long a load, and a request to Redis, may hold up other callers. In nanoseconds. */
     record Limits(long load, long ask) {}
 
-    /** @param leased whether its caller has been granted the lease */
-    private record Running(Object load, long startedAt, boolean leased) {}
+    /**
+     * @param leased whether its caller has been granted the lease
+     * @param awaited the loader that held the lease at the end of that caller's {@code maxWait}, or null
+     */
+    private record Running(Object load, long startedAt, boolean leased, String awaited) {}
 
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
@@ -51,7 +55,7 @@ final class MissState {
     private final Set<Waiter> withoutRedis = new LinkedHashSet<>();
     private final Set<Waiter> nested = new LinkedHashSet<>();
 
-    private final LeasePolls polls = new LeasePolls();
+    private LeasePolls polls = new LeasePolls();
     private List<Effect> effects = new ArrayList<>();
 
     /** The waiter that was last granted the lease. */
@@ -145,8 +149,9 @@ final class MissState {
 
     /** @param leader null for a refresh */
     void started(Object load, Waiter leader, long now) {
-        running = new Running(
-                load, now, leader != null && (leader.equals(holder) || (leader.equals(reserver) && reserverLeased)));
+        boolean leased = leader != null && (leader.equals(holder) || (leader.equals(reserver) && reserverLeased));
+        boolean timedOut = leader != null && now - leader.deadline() >= 0;
+        running = new Running(load, now, leased, timedOut ? polls.otherLoader() : null);
         reserver = null;
         if (leader != null) {
             remove(leader);
@@ -162,6 +167,9 @@ final class MissState {
         boolean latest = running != null && running.load().equals(load);
         polls.loadEnded(latest && running.leased() && outcome instanceof Turn.Shared shared && !shared.cached());
         if (latest) {
+            if (running.awaited() != null && !(outcome instanceof Turn.Failed)) {
+                polls.overtook(running.awaited());
+            }
             running = null;
         }
         if (outcome instanceof Turn.Alone) {
@@ -205,6 +213,9 @@ final class MissState {
             polls.ask(asker, now);
             effects.add(new Effect.AskRedis(asker));
         }
+        if (!hasCallers()) {
+            polls = polls.reset(now);
+        }
         List<Effect> due = effects;
         effects = new ArrayList<>();
         return due;
@@ -240,7 +251,7 @@ final class MissState {
 
     /** Returns when {@link #advance} is due again if no event comes before. */
     OptionalLong nextAdvance(long now, Limits limits) {
-        long wait = Long.MAX_VALUE;
+        long wait = !hasCallers() && polls.hasOvertaken() ? polls.retentionEnd() - now : Long.MAX_VALUE;
         if (running != null && !waiters.isEmpty()) {
             wait = running.startedAt() + limits.load() - now;
         }
@@ -294,7 +305,11 @@ final class MissState {
         return running != null || reserver != null;
     }
 
+    private boolean hasCallers() {
+        return !waiters.isEmpty() || isLoading();
+    }
+
     boolean isIdle() {
-        return waiters.isEmpty() && !isLoading();
+        return !hasCallers() && !polls.hasOvertaken();
     }
 }

@@ -138,6 +138,45 @@ class MissStateTest {
         assertThat(leaders).containsExactly(other);
     }
 
+    @Test
+    void laterCallersDoNotWaitForALeaseThatHasOutlastedMaxWaitAndALoad() {
+        overtake("dead");
+        join(1, true);
+        reply(new LeaseAnswer.Held("dead", LEASE));
+
+        assertThat(leaders).hasSize(2);
+    }
+
+    @Test
+    void laterCallersWaitForTheSuccessorOfAnOvertakenLoader() {
+        overtake("dead");
+        join(1, true);
+        reply(new LeaseAnswer.Held("successor", LEASE));
+
+        assertThat(leaders).hasSize(1);
+    }
+
+    @Test
+    void anOvertakenLoaderIsForgottenWithoutFurtherCallers() {
+        overtake("dead");
+        assertThat(state.isIdle()).isFalse();
+        sleep();
+
+        assertThat(state.isIdle()).isTrue();
+        assertThat(state.nextAdvance(now, LIMITS)).isEmpty();
+    }
+
+    private void overtake(String loader) {
+        join(1, true);
+        while (leaders.isEmpty()) {
+            reply(new LeaseAnswer.Held(loader, LEASE));
+            if (leaders.isEmpty()) {
+                sleep();
+            }
+        }
+        endLoad(new Turn.Shared("value", false));
+    }
+
     private List<Waiter> join(int count, boolean polls) {
         return IntStream.range(0, count)
                 .mapToObj(i -> {
