@@ -48,13 +48,13 @@ record WarmUpRun<T>(
     /** Waits for the policy and for Redis until it is interrupted. */
     @Override
     public WarmUp call() throws Exception {
+        // A failed attempt may leave its lease, which the next attempt must recognize.
+        String owner = CacheSnapshot.newOwner();
         while (true) {
             CacheSnapshot<T> snapshot = snapshots.current();
             try {
                 if (snapshot != null) {
-                    return snapshot.policy().hasWarmUp()
-                            ? under(snapshot, CacheSnapshot.newOwner())
-                            : new WarmUp(Outcome.OFF, 0, 0);
+                    return snapshot.policy().hasWarmUp() ? under(snapshot, owner) : new WarmUp(Outcome.OFF, 0, 0);
                 }
             } catch (RedisUnavailableException e) {
                 LOG.debug("the warm-up of cache \"{}\" is waiting for Redis", name, e);
