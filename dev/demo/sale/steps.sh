@@ -6,7 +6,13 @@ SALE=$ROOT/dev/demo/sale
 RESULTS=$STATE/sale
 
 save_logs() {
-  k logs --selector 'app in (catalog, hello)' --all-containers --prefix --tail 2000 >"$STATE/sale.log" || :
+  local namespace pod
+  for namespace in shop redtier-system; do
+    for pod in $(kubectl --namespace "$namespace" get pods --output name); do
+      kubectl --namespace "$namespace" logs "$pod" --all-containers --prefix --tail 2000 || :
+    done
+  done >"$STATE/sale.log"
+  echo "The logs of all pods are in $STATE/sale.log" >&2
   k get events --field-selector type=Warning >&2 || :
 }
 export ON_FAILURE=save_logs
