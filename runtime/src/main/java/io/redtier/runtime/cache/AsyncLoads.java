@@ -6,7 +6,6 @@ import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.Miss.Next;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
@@ -206,7 +205,7 @@ final class AsyncLoads {
                 });
     }
 
-    /** Never fails: without Redis the lease expires. */
+    /** Never fails: without Redis the lease is released later. */
     private <T> CompletableFuture<Void> release(Miss<T> miss) {
         if (!miss.granted()) {
             return CompletableFuture.completedFuture(null);

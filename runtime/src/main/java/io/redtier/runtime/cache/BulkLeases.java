@@ -2,7 +2,6 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.ScriptValues;
@@ -121,6 +120,8 @@ final class BulkLeases<T> {
             }
         } catch (RedisUnavailableException e) {
             LOG.debug("cache \"{}\" could not store loaded values", snapshot.name(), e);
+            toStore.keySet().stream().filter(key -> !hasStored(key)).forEach(key -> stores.get(key)
+                    .releaseLater(owner));
         }
     }
 
@@ -155,14 +156,22 @@ final class BulkLeases<T> {
         try {
             LeasedLoad.uninterrupted(() -> run(CacheStore.RELEASE, keys, store -> store.releaseCall(owner)));
         } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" could not release its load leases; they will expire", snapshot.name(), e);
+            LOG.debug("cache \"{}\" could not release its load leases, retrying", snapshot.name(), e);
         }
     }
 
     private List<Object> run(Script script, List<String> keys, Function<CacheStore, ScriptBatch.Call> call) {
-        return ScriptBatch.run(
-                snapshot.redis(),
-                script,
-                keys.stream().map(stores::get).map(call).toList());
+        List<ScriptBatch.Call> calls = keys.stream().map(stores::get).map(call).toList();
+        try {
+            return ScriptBatch.run(snapshot.redis(), script, calls);
+        } catch (RedisUnavailableException e) {
+            for (int i = 0; i < keys.size(); i++) {
+                // After a failed renewal, the load may still store its value.
+                if (!holds(keys.get(i))) {
+                    stores.get(keys.get(i)).failed(script, calls.get(i), e);
+                }
+            }
+            throw e;
+        }
     }
 }

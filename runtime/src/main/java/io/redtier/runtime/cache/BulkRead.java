@@ -5,7 +5,6 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.load.BulkWait;

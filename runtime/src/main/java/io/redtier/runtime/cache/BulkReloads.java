@@ -1,7 +1,6 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import java.util.HashMap;
 import java.util.List;

@@ -78,6 +78,7 @@ record CacheSnapshot<T>(
     CacheStore store(String key) {
         return new CacheStore(
                 redis,
+                origin.orphans(),
                 isHash(),
                 KeySchema.cacheKey(policy.keyPrefix(), name, key),
                 channel(),

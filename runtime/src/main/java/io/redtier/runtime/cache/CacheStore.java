@@ -3,8 +3,8 @@ package io.redtier.runtime.cache;
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection;
@@ -20,12 +20,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 
 /**
  * Reads and writes one cache entry in Redis: the value, and the lease to load it. Each method is one round trip.
  *
  * @param redis    the connection
+ * @param orphans  releases the leases that failed calls leave
  * @param hash     whether the value is a Hash; else it is a String
  * @param valueKey key of the value
  * @param channel  where invalidations are published; empty: nowhere
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
  */
 record CacheStore(
         RedisConnection redis,
+        OrphanedLeases orphans,
         boolean hash,
         String valueKey,
         String channel,
@@ -55,49 +57,16 @@ record CacheStore(
     static final Script JOIN = Script.load("cache_join");
     private static final Script HOLD = Script.load("cache_hold");
     private static final Script WRITTEN = Script.load("cache_written");
+    private static final Script UNBLOCK = Script.load("cache_unblock");
     private static final String NOBODY = "";
     private static final String NOWHERE = "";
-
-    /**
-     * The reply to a request for a lease.
-     *
-     * @param parts the value, if it has been stored meanwhile and is not too long; else empty
-     * @param answer null if there is a value
-     */
-    record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
-
-        /** See {@code cache_lease.lua}. */
-        @SuppressWarnings("unchecked")
-        static LeaseReply of(Object reply) {
-            List<?> list = (List<?>) reply;
-            return switch (Math.toIntExact((Long) list.get(0))) {
-                case 0 ->
-                    new LeaseReply(List.of(), held(new String((byte[]) list.get(1), StandardCharsets.UTF_8), (Long)
-                            list.get(2)));
-                case 1 ->
-                    new LeaseReply(
-                            list.get(1) instanceof byte[] string ? List.of(string) : (List<byte[]>) list.get(1), null);
-                case 2 -> new LeaseReply(List.of(), new LeaseAnswer.Granted());
-                case 3 -> new LeaseReply(List.of(), new LeaseAnswer.Denied());
-                default -> new LeaseReply(List.of(), null);
-            };
-        }
-
-        private static LeaseAnswer held(String owner, long millisLeft) {
-            return new LeaseAnswer.Held(
-                    owner.startsWith("l") ? owner : null, TimeUnit.MILLISECONDS.toNanos(millisLeft));
-        }
-
-        boolean granted() {
-            return answer instanceof LeaseAnswer.Granted;
-        }
-    }
 
     /** Returns this entry for a caller that needs the lease to replace a stale value. */
     CacheStore reloading(List<byte[]> stale) {
         byte[] head = stale.get(TaggedFormat.headIndex(stale));
         return new CacheStore(
                 redis,
+                orphans,
                 hash,
                 valueKey,
                 channel,
@@ -217,6 +186,29 @@ record CacheStore(
         eval(RELEASE, releaseCall(owner));
     }
 
+    /** Releases a load's lease in the background, as soon as Redis is available. */
+    void releaseLater(String owner) {
+        // A shared lease makes nobody wait, and other loads may still store under it.
+        if (!owner.equals(NOBODY) && !owner.startsWith("ls")) {
+            releaseLater(RELEASE, bytes(owner));
+        }
+    }
+
+    private void releaseLater(Script script, byte[] owner) {
+        orphans.add(redis, new ScriptCall(script, List.of(leaseKey()), List.of(owner), null));
+    }
+
+    /** Handles the failure of a call that takes or ends a lease. The first argument of such a script is the owner. */
+    void failed(Script script, ScriptBatch.Call call, Throwable failure) {
+        // Without a cause, calls were suspended and nothing was sent.
+        boolean mayBeGranted = (script.equals(LEASE) || script.equals(REFRESH)) && failure.getCause() != null;
+        if (mayBeGranted || script.equals(STORE) || script.equals(RELEASE)) {
+            releaseLater(new String(call.args().get(0), StandardCharsets.UTF_8));
+        } else if (script.equals(WRITTEN)) {
+            releaseLater(UNBLOCK, call.args().get(0));
+        }
+    }
+
     ScriptBatch.Call releaseCall(String owner) {
         return new ScriptBatch.Call(List.of(leaseKey()), List.of(bytes(owner)));
     }
@@ -294,10 +286,21 @@ record CacheStore(
 
     /** Calls a script for a caller that holds no thread. */
     CompletableFuture<Object> eval(AsyncCalls calls, Script script, ScriptBatch.Call call) {
-        return calls.eval(redis, new ScriptCall(script, call.keys(), call.args(), null), Repeat.SAFE);
+        CompletableFuture<Object> reply =
+                calls.eval(redis, new ScriptCall(script, call.keys(), call.args(), null), Repeat.SAFE);
+        Future<?> unused = reply.exceptionally(failure -> {
+            failed(script, call, failure);
+            return null;
+        });
+        return reply;
     }
 
     private Object eval(Script script, ScriptBatch.Call call) {
-        return redis.eval(script, call.keys(), call.args(), Repeat.SAFE);
+        try {
+            return redis.eval(script, call.keys(), call.args(), Repeat.SAFE);
+        } catch (RedisUnavailableException e) {
+            failed(script, call, e);
+            throw e;
+        }
     }
 }

@@ -49,6 +49,7 @@ public final class CacheWorkers implements AutoCloseable {
     private final Map<String, Generations> generations = new ConcurrentHashMap<>();
     private final Map<String, CacheLoads> loads = new ConcurrentHashMap<>();
     private final NearCacheBudget nearCacheBudget = new NearCacheBudget();
+    private final OrphanedLeases orphans = new OrphanedLeases();
 
     /**
      * @param policies gives the clusters' connections
@@ -117,6 +118,10 @@ public final class CacheWorkers implements AutoCloseable {
         return tagLogs;
     }
 
+    OrphanedLeases orphans() {
+        return orphans;
+    }
+
     NotCachedReasons notCached() {
         return notCached;
     }
@@ -177,6 +182,7 @@ public final class CacheWorkers implements AutoCloseable {
         loaders.shutdownNow();
         threads.forEach(Thread::interrupt);
         awaitLeaseReleases();
+        orphans.close();
         tagLogs.close();
         renewals.shutdownNow();
         listeners.values().forEach(InvalidationListener::close);

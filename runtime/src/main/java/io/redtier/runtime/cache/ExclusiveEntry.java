@@ -38,13 +38,16 @@ public final class ExclusiveEntry {
         long deadline = System.nanoTime() + snapshot.lease().plus(GRACE).toNanos();
         do {
             LeasedLoad<LabeledEntry> load = LeasedLoad.of(snapshot, key);
-            boolean leased;
+            boolean leased = false;
             V found;
             try {
                 leased = load.store().takeLeaseToRefresh(load.owner(), snapshot.lease(), Long.MAX_VALUE);
                 Decoded<LabeledEntry> cached = LabeledCache.read(snapshot, key, ReadFrom.Primary);
                 found = existing.apply(cached == null ? null : CacheSnapshot.lookup(cached));
             } catch (RedisUnavailableException e) {
+                if (leased) {
+                    load.store().releaseLater(load.owner());
+                }
                 snapshot.failIfConfigured(e);
                 boolean unused = diverted.getAsBoolean();
                 return null;

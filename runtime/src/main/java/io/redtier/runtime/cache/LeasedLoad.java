@@ -59,7 +59,7 @@ record LeasedLoad<T>(
     }
 
     /** Tries once to get the lease. */
-    CacheStore.LeaseReply tryAcquire() {
+    LeaseReply tryAcquire() {
         return store.takeLease(
                 owner,
                 snapshot.lease(),
@@ -162,7 +162,7 @@ record LeasedLoad<T>(
         try {
             uninterrupted(() -> store.releaseLease(owner));
         } catch (RedisUnavailableException e) {
-            LOG.debug("cache \"{}\" could not release a load lease; it will expire", snapshot.name(), e);
+            LOG.debug("cache \"{}\" could not release a load lease, retrying", snapshot.name(), e);
         }
     }
 

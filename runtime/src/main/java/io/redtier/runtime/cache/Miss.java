@@ -4,7 +4,6 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.CacheStore.LeaseReply;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
@@ -71,6 +70,9 @@ final class Miss<T> {
 
     /** Continues as the policy says for a Redis that is unavailable. */
     Next<T> withoutRedis(RedisUnavailableException cause) {
+        if (granted) {
+            lease.store().releaseLater(lease.owner());
+        }
         lease = null;
         granted = false;
         snapshot.failIfConfigured(cause);

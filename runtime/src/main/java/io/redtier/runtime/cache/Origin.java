@@ -7,12 +7,12 @@ import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Turn;
 
 /** The way from a cache to its loaders, which exists with or without a policy. Thread-safe. */
-record Origin(String cache, CacheLoads loads, CacheMeters meters) {
+record Origin(String cache, CacheLoads loads, CacheMeters meters, OrphanedLeases orphans) {
 
     static Origin of(String cache, CacheWorkers workers, CacheMeters meters) {
         CacheLoads loads = workers.loads(cache);
         meters.watch(loads);
-        return new Origin(cache, loads, meters);
+        return new Origin(cache, loads, meters, workers.orphans());
     }
 
     /**

@@ -246,7 +246,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         }
         LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
         // No value has the highest generation, so each counts as absent.
-        CacheStore.LeaseReply reply = replace
+        LeaseReply reply = replace
                 ? load.store().takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(), Long.MAX_VALUE)
                 : load.tryAcquire();
         Decoded<T> found = snapshot.decodeAnyAge(load.store(), reply.parts());
