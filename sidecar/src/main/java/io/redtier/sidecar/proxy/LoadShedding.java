@@ -16,7 +16,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -179,7 +178,8 @@ public final class LoadShedding {
                 return;
             }
             recordShedRequest();
-            if (request.version() == HttpVersion.HTTP_2) {
+            // Only the streams of a connection with a gate are in the total that losses are compared with.
+            if (channel.pipeline().get(Http2Gate.class) != null) {
                 pacerOf(channel.eventLoop()).requestLost();
             }
             onShed.handle(request);

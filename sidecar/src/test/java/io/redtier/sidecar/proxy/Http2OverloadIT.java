@@ -17,6 +17,10 @@ import io.vertx.core.impl.VertxInternal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,23 +47,25 @@ class Http2OverloadIT {
     private final List<HttpServerRequest> started = new CopyOnWriteArrayList<>();
     private final AtomicInteger finished = new AtomicInteger();
     private volatile boolean slow = true;
+    private volatile boolean full;
     private HttpServer server;
 
     @BeforeEach
     void startTwoUploadsAndSlowDown() throws IOException {
-        LoadShedding shedding = new LoadShedding(new LoadLimits(1000, 1000, 1000, 1000), memory, () -> 0, meters);
+        LoadShedding shedding =
+                new LoadShedding(new LoadLimits(1000, 1000, 1000, 1000), memory, () -> full ? 1000 : 0, meters);
         HttpServerOptions options = new HttpServerOptions();
         // The clients ignore this setting.
         options.getInitialSettings().setMaxConcurrentStreams(10_000);
         server = vertx.createHttpServer(LoadShedding.limitResets(options))
                 .connectionHandler(shedding::accept)
-                .requestHandler(request -> {
+                .requestHandler(shedding.admitting(request -> {
                     started.add(request);
                     request.body().onSuccess(body -> {
                         finished.incrementAndGet();
                         request.response().end();
                     });
-                });
+                }));
         server.listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join();
         shedding.guard(server);
         CompletableFuture.runAsync(() -> {}, vertx.getAcceptorEventLoopGroup()).join();
@@ -152,6 +159,45 @@ class Http2OverloadIT {
         slow = false;
         List<RawHttp2Client> after = connectAndSend(10);
         PATIENTLY.until(() -> after.stream().allMatch(Http2OverloadIT::isServed));
+    }
+
+    @Test
+    void rejectedRequestsStartTheShedding() {
+        full = true;
+        PATIENTLY.until(() -> {
+            for (RawHttp2Client client : clients) {
+                for (int i = 0; i < 5; i++) {
+                    client.finish(client.start());
+                }
+                client.flush();
+            }
+            return clients.stream().anyMatch(RawHttp2Client::mustLeave);
+        });
+
+        assertThat(shed()).isPositive();
+    }
+
+    @Test
+    void rejectionsOnAnUpgradedConnectionShedNoOtherConnection() throws Exception {
+        HttpClient upgraded = HttpClient.newHttpClient();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.actualPort()))
+                .build();
+        assertThat(upgraded.send(request, BodyHandlers.discarding()).version()).isEqualTo(HttpClient.Version.HTTP_2);
+        full = true;
+        for (int round = 0; round < 8; round++) {
+            for (RawHttp2Client client : clients) {
+                client.enlargeWindow(UPLOAD);
+                client.flush();
+            }
+            var responses = Stream.generate(() -> upgraded.sendAsync(request, BodyHandlers.discarding()))
+                    .limit(40)
+                    .toList();
+            assertThat(responses).allMatch(response -> response.join().statusCode() == 503);
+        }
+        // Java 17 cannot close an HttpClient.
+        started.get(2).connection().close();
+
+        assertThat(shed()).isZero();
     }
 
     /** Cancels requests until a client gets a GOAWAY, and returns that client. */
