@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -168,6 +169,24 @@ class OrphanedLeasesIT {
             origin.complete("green");
             CompletableFuture.allOf(running, holder, second).join();
         }
+    }
+
+    @Test
+    void manyMissesDuringAnOutageLeaveMemoryForTheReleaseOfAGrantedLease() {
+        start(server.address(), POLICY);
+        List<String> others = IntStream.range(0, 25_000)
+                .mapToObj(i -> Integer.toString(i, 36))
+                .toList();
+        read(Path.BLOCKING, () -> {
+            redis.aclSetUser("default", "-@scripting");
+            cache().getAll(others, keys -> Map.of());
+            return "green";
+        });
+        assertThat(redis.exists(LEASE)).isTrue();
+
+        redis.aclSetUser("default", "+@all");
+
+        assertAnotherInstanceStores();
     }
 
     @Test

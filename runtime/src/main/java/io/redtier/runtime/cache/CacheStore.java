@@ -202,7 +202,7 @@ record CacheStore(
     void failed(Script script, ScriptBatch.Call call, Throwable failure) {
         // Without a cause, calls were suspended and nothing was sent.
         boolean mayBeGranted = (script.equals(LEASE) || script.equals(REFRESH)) && failure.getCause() != null;
-        if (mayBeGranted || script.equals(STORE) || script.equals(RELEASE)) {
+        if ((mayBeGranted && orphans.hasRoomForUnconfirmed()) || script.equals(STORE) || script.equals(RELEASE)) {
             releaseLater(new String(call.args().get(0), StandardCharsets.UTF_8));
         } else if (script.equals(WRITTEN)) {
             releaseLater(UNBLOCK, call.args().get(0));

@@ -30,6 +30,11 @@ final class OrphanedLeases implements AutoCloseable {
     private final ScheduledCalls calls = new ScheduledCalls(Time.system(), executor);
     private final Semaphore freeBytes = new Semaphore(MAX_BYTES);
 
+    /** In an outage, the request of every miss fails. Few of them were granted, so they get only half of the memory. */
+    boolean hasRoomForUnconfirmed() {
+        return freeBytes.availablePermits() > MAX_BYTES / 2;
+    }
+
     /** @param release must have no effect unless its owner holds the lease */
     void add(RedisConnection redis, ScriptCall release) {
         int bytes = BYTES_WITHOUT_KEY + 4 * release.keys().get(0).length();
