@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.flow.ReplyStream;
 import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ record BorrowedConnection(Connection connection, Runnable returned) implements A
     /** @param returned runs after the connection is back in its pool */
     static BorrowedConnection of(Supplier<Connection> connections, Runnable returned) {
         try {
-            return new BorrowedConnection(CallerFailures.borrow(connections), returned);
+            return new BorrowedConnection(ReplyStream.install(CallerFailures.borrow(connections)), returned);
         } catch (JedisConnectionException e) {
             throw new NotSentException(e.getMessage(), e);
         }
