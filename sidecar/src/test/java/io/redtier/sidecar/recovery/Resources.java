@@ -28,7 +28,7 @@ final class Resources {
                     "redtier-async-callbacks", Math.max(2, Runtime.getRuntime().availableProcessors())),
             Map.entry("redtier-async-timer", 1),
             Map.entry("redtier-cache-load", 4),
-            Map.entry("redtier-cache-release", 2),
+            Map.entry("redtier-cache-release", CLIENTS * 2),
             Map.entry("redtier-lock-renewal", 8),
             Map.entry("redtier-permit-renewal", 4),
             Map.entry("redtier-queue", 8),
