@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.redtier</groupId>
   <artifactId>redtier-parent</artifactId>
-  <version>1.2.0-SNAPSHOT</version>
+  <version>1.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Redtier</name>
   <description>A managed Redis caching tier for Kubernetes</description>
@@ -405,6 +405,19 @@
               </goals>
             </execution>
             <execution>
+              <id>1.1.0</id>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/api/1.1.0.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
               <id>1.0.0</id>
               <goals>
                 <goal>cmp</goal>
@@ -447,7 +460,7 @@
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/src/api/1.1.0.jar</path>
+                <path>${project.basedir}/src/api/1.2.0.jar</path>
               </file>
             </oldVersion>
             <newVersion>

@@ -791,7 +791,7 @@ spec:
             node\":true,\"sentinel\":false}]}"
         - name: "REDTIER_LOG_FORMAT"
           value: "Text"
-        image: "docker.io/redtier/sidecar:1.2.0-SNAPSHOT"
+        image: "docker.io/redtier/sidecar:1.3.0-SNAPSHOT"
         name: "gateway"
         ports:
         - containerPort: 6379

@@ -45,7 +45,7 @@ spec:
       value: "8081"
     - name: "REDTIER_JOB_TOKEN"
       value: "da4bd4bf5f4375afc3001e7d5eb85e2a"
-    image: "docker.io/redtier/sidecar:1.2.0-SNAPSHOT"
+    image: "docker.io/redtier/sidecar:1.3.0-SNAPSHOT"
     lifecycle:
       preStop:
         httpGet:
