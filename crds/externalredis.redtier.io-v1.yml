@@ -167,6 +167,13 @@ spec:
                 maxItems: 16
                 minItems: 1
                 type: array
+              memory:
+                properties:
+                  reservePercent:
+                    maximum: 50.0
+                    minimum: 0.0
+                    type: integer
+                type: object
               mode:
                 enum:
                 - Cluster
@@ -606,6 +613,19 @@ spec:
                 maxItems: 16
                 minItems: 1
                 type: array
+              memory:
+                description: 'How caches use the memory of the server. Default: the
+                  defaults of the nested fields.'
+                properties:
+                  reservePercent:
+                    description: 'Percentage of maxmemory that caches leave free for
+                      locks, rate limits and jobs if the server uses noeviction and
+                      reports its memory. 0 turns the reserve off. Requires library
+                      or sidecar 1.3.0. Default: 10.'
+                    maximum: 50.0
+                    minimum: 0.0
+                    type: integer
+                type: object
               mode:
                 description: 'Standalone: one address for writes, with or without
                   replicas. Sentinel: the endpoints are sentinels, which report the

@@ -970,6 +970,8 @@ spec:
                       type: integer
                     sharedLoads:
                       type: integer
+                    skippedValues:
+                      type: integer
                     staleReads:
                       type: integer
                     stampedesAverted:
@@ -1375,6 +1377,8 @@ spec:
                     parts:
                       items:
                         properties:
+                          evictedValues:
+                            type: integer
                           keys:
                             type: integer
                           keysWithoutTtl:
@@ -2692,6 +2696,11 @@ spec:
                         instance in the minute before lastReported, for example while
                         Redis was unavailable. Rounded to two significant digits.
                       type: integer
+                    skippedValues:
+                      description: Number of values that were not stored in the minute
+                        before lastReported, because Redis lacked memory or the namespace
+                        exceeded its budget. Rounded to two significant digits.
+                      type: integer
                     staleReads:
                       description: Number of reads that got a stale value in the minute
                         before lastReported, rounded to two significant digits.
@@ -3351,6 +3360,11 @@ spec:
                         keys, largest first.
                       items:
                         properties:
+                          evictedValues:
+                            description: Number of values of a cache that the operator
+                              evicted in about the last minute, with memory.evictCachedValues
+                              of the RedisCluster.
+                            type: integer
                           keys:
                             description: Estimated number of keys.
                             type: integer

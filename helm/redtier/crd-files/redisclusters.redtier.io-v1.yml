@@ -1128,6 +1128,8 @@ spec:
                     x-kubernetes-list-map-keys:
                     - namespace
                     x-kubernetes-list-type: map
+                  evictCachedValues:
+                    type: boolean
                   maxMemory:
                     anyOf:
                     - type: integer
@@ -1154,11 +1156,21 @@ spec:
                     - volatile-random
                     - volatile-ttl
                     type: string
+                  reservePercent:
+                    maximum: 50.0
+                    minimum: 0.0
+                    type: integer
                 type: object
                 x-kubernetes-validations:
                 - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
                     (for example 40)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
+                - fieldPath: .evictCachedValues
+                  message: 'evictCachedValues requires policy: noeviction, because
+                    Redis evicts keys itself with any other policy; set policy: noeviction,
+                    or remove evictCachedValues'
+                  rule: '!has(self.evictCachedValues) || !self.evictCachedValues ||
+                    self.policy == ''noeviction'''
               mode:
                 enum:
                 - Cluster
@@ -4180,6 +4192,12 @@ spec:
                     x-kubernetes-list-map-keys:
                     - namespace
                     x-kubernetes-list-type: map
+                  evictCachedValues:
+                    description: 'Whether the operator deletes cached values before
+                      the reserve is reached, purged and least recently used values
+                      first. The operator never deletes locks, counters, jobs or other
+                      data. Requires policy: noeviction. Default: false.'
+                    type: boolean
                   maxMemory:
                     anyOf:
                     - type: integer
@@ -4215,11 +4233,25 @@ spec:
                     - volatile-random
                     - volatile-ttl
                     type: string
+                  reservePercent:
+                    description: 'Percentage of maxmemory that caches leave free for
+                      locks, rate limits and jobs if the policy is noeviction. 0 turns
+                      the reserve off. Requires library or sidecar 1.3.0. Default:
+                      10.'
+                    maximum: 50.0
+                    minimum: 0.0
+                    type: integer
                 type: object
                 x-kubernetes-validations:
                 - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
                     (for example 40)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
+                - fieldPath: .evictCachedValues
+                  message: 'evictCachedValues requires policy: noeviction, because
+                    Redis evicts keys itself with any other policy; set policy: noeviction,
+                    or remove evictCachedValues'
+                  rule: '!has(self.evictCachedValues) || !self.evictCachedValues ||
+                    self.policy == ''noeviction'''
               mode:
                 description: 'Standalone: one Redis node without failover. Sentinel:
                   one primary with replicas and automatic failover. Cluster: keys

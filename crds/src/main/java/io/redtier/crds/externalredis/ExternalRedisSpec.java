@@ -64,6 +64,9 @@ public class ExternalRedisSpec {
             + " Default: only what the server reports.")
     private DeclaredProperties declared;
 
+    @JsonPropertyDescription("How caches use the memory of the server. Default: the defaults of the nested fields.")
+    private ExternalMemory memory;
+
     @JsonPropertyDescription(
             "Which namespaces can reference this ExternalRedis in policies. Default: only the namespace of the ExternalRedis.")
     @Default("{}")

@@ -49,6 +49,11 @@ public class CacheStatus {
     private Long staleReads;
 
     @JsonPropertyDescription(
+            "Number of values that were not stored in the minute before lastReported, because Redis lacked memory or"
+                    + " the namespace exceeded its budget. Rounded to two significant digits.")
+    private Long skippedValues;
+
+    @JsonPropertyDescription(
             "Up to five keys with the most reads in the minute before lastReported. Omitted with reportTopKeys: false.")
     private List<HotKey> hotKeys;
 

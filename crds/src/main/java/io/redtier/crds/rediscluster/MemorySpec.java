@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.MemoryReserve;
 import io.redtier.crds.Sizes;
 import java.util.List;
 import lombok.Data;
@@ -19,6 +20,11 @@ import lombok.Data;
 @ValidationRule(
         value = "has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)",
         message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)")
+@ValidationRule(
+        value = "!has(self.evictCachedValues) || !self.evictCachedValues || self.policy == 'noeviction'",
+        message = "evictCachedValues requires policy: noeviction, because Redis evicts keys itself with any other"
+                + " policy; set policy: noeviction, or remove evictCachedValues",
+        fieldPath = ".evictCachedValues")
 @SchemaCustomizer(value = MapLists.class, input = "budgets[namespace]")
 @Data
 public class MemorySpec {
@@ -41,6 +47,19 @@ public class MemorySpec {
                     + " Default: allkeys-lru.")
     @Default("allkeys-lru")
     private EvictionPolicy policy;
+
+    @JsonPropertyDescription(
+            "Whether the operator deletes cached values before the reserve is reached, purged and least recently used"
+                    + " values first. The operator never deletes locks, counters, jobs or other data. Requires policy:"
+                    + " noeviction. Default: false.")
+    private Boolean evictCachedValues;
+
+    @JsonPropertyDescription(
+            "Percentage of maxmemory that caches leave free for locks, rate limits and jobs if the policy is"
+                    + " noeviction. 0 turns the reserve off. Requires library or sidecar 1.3.0. Default: 10.")
+    @Min(0)
+    @Max(MemoryReserve.MAX_PERCENT)
+    private Integer reservePercent;
 
     @JsonPropertyDescription(
             "Memory budgets of the namespaces whose policies use this RedisCluster. While a namespace exceeds its budget, its caches store no new values; its locks, limits and queues continue. A budget is a soft limit. Default: none.")

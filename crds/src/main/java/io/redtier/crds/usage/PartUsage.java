@@ -27,4 +27,9 @@ public class PartUsage {
 
     @JsonPropertyDescription("Estimated number of keys that have no TTL.")
     private Long keysWithoutTtl;
+
+    @JsonPropertyDescription(
+            "Number of values of a cache that the operator evicted in about the last minute, with memory.evictCachedValues"
+                    + " of the RedisCluster.")
+    private Long evictedValues;
 }
