@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Holds the latest estimates of each RedisCluster and ExternalRedis. Sampling runs in the background, and reconcilers
@@ -28,6 +29,7 @@ public class LatestUsage {
 
     private final Map<String, ClusterUsage> byUid = new ConcurrentHashMap<>();
     private final Map<String, SampleAge> ages = new ConcurrentHashMap<>();
+    private volatile Map<String, EvictionReport> evictions = Map.of();
     private volatile Duration oldAfter = MIN_OLD_AFTER;
 
     /** Null until it is known which Redises are sampled. */
@@ -75,8 +77,22 @@ public class LatestUsage {
                 (uid, age) -> change.apply(age == null ? SampleAge.startingAt(now) : age));
     }
 
+    /** Replaces the reports of eviction, which are listed by the UIDs of their RedisClusters. */
+    public void setEvictions(Map<String, EvictionReport> reports) {
+        evictions = Map.copyOf(reports);
+    }
+
+    public EvictionReport eviction(HasMetadata cluster) {
+        return evictions.getOrDefault(String.valueOf(cluster.getMetadata().getUid()), EvictionReport.NONE);
+    }
+
+    /** Returns the estimates, with the advice of eviction first. */
     public Optional<ClusterUsage> get(HasMetadata cluster) {
-        return Optional.ofNullable(cluster.getMetadata().getUid()).map(byUid::get);
+        return Optional.ofNullable(cluster.getMetadata().getUid())
+                .map(byUid::get)
+                .map(usage ->
+                        usage.withAdvice(Stream.concat(eviction(cluster).advice().stream(), usage.advice().stream())
+                                .toList()));
     }
 
     /** Returns whether a Redis is known not to be sampled, so that earlier estimates should be removed. */

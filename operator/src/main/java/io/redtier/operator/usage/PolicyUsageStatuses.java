@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the entries of {@code status.usage} of a policy. Pure. */
@@ -22,6 +23,7 @@ public final class PolicyUsageStatuses {
     /** Among keys of similar size, the biggest ones are different in every pass. */
     private static final Duration KEY_NAMES_DELAY = Duration.ofMinutes(10);
 
+    private static final Duration EVICTIONS_DELAY = Duration.ofMinutes(1);
     private static final long NOTABLE_KEY_BYTES = 16 << 10;
 
     private PolicyUsageStatuses() {}
@@ -34,7 +36,12 @@ public final class PolicyUsageStatuses {
      * @param before may be null
      */
     public static Optional<PolicyUsageStatus> of(
-            PolicyName policy, String cluster, ClusterUsage usage, boolean keyNames, PolicyUsageStatus before) {
+            PolicyName policy,
+            String cluster,
+            ClusterUsage usage,
+            EvictionReport eviction,
+            boolean keyNames,
+            PolicyUsageStatus before) {
         List<Owner> owners = usage.owners().keySet().stream()
                 .filter(owner -> policy.equals(owner.policy()))
                 .sorted(Comparator.comparingLong(
@@ -47,7 +54,8 @@ public final class PolicyUsageStatuses {
         status.setCluster(cluster);
         status.setKeys(total.keys());
         status.setMemoryBytes(usage.isSized() ? total.bytes() : null);
-        status.setParts(owners.stream().map(owner -> part(owner, usage)).toList());
+        status.setParts(
+                owners.stream().map(owner -> part(owner, usage, eviction)).toList());
         List<SizedKey> biggest = usage.biggest().getOrDefault(policy, List.of());
         if (keyNames && !biggest.isEmpty()) {
             status.setBiggestKeys(
@@ -77,7 +85,7 @@ public final class PolicyUsageStatuses {
         return copy;
     }
 
-    private static PartUsage part(Owner owner, ClusterUsage usage) {
+    private static PartUsage part(Owner owner, ClusterUsage usage, EvictionReport eviction) {
         Amount amount = usage.of(owner);
         PartUsage part = new PartUsage();
         part.setKind(owner.part().name());
@@ -85,6 +93,7 @@ public final class PolicyUsageStatuses {
         part.setKeys(amount.keys());
         part.setMemoryBytes(usage.isSized() ? amount.bytes() : null);
         part.setKeysWithoutTtl(amount.keysWithoutTtl());
+        part.setEvictedValues(eviction.evictedValues().get(owner));
         return part;
     }
 
@@ -98,10 +107,26 @@ public final class PolicyUsageStatuses {
     private static boolean changed(PolicyUsageStatus before, PolicyUsageStatus status, ClusterUsage usage) {
         return !StatusNoise.isSameAdvice(before.getAdvice(), status.getAdvice())
                 || StatusNoise.changed(amounts(before), amounts(status), before.getLastSampled(), usage)
+                || evictionsChanged(before, status, usage)
                 || (before.getBiggestKeys() == null && status.getBiggestKeys() != null)
                 || StatusNoise.differ(biggestBytes(before), biggestBytes(status), NOTABLE_KEY_BYTES)
                 || (!Objects.equals(before.getBiggestKeys(), status.getBiggestKeys())
                         && StatusNoise.isOlder(before.getLastSampled(), KEY_NAMES_DELAY, usage));
+    }
+
+    /** The counts of a full cache vary all the time, so only the start and the end of eviction are shown immediately. */
+    private static boolean evictionsChanged(PolicyUsageStatus before, PolicyUsageStatus status, ClusterUsage usage) {
+        Map<String, Long> earlier = evictions(before);
+        Map<String, Long> later = evictions(status);
+        return !earlier.keySet().equals(later.keySet())
+                || (!earlier.equals(later) && StatusNoise.isOlder(before.getLastSampled(), EVICTIONS_DELAY, usage));
+    }
+
+    private static Map<String, Long> evictions(PolicyUsageStatus status) {
+        return Stream.ofNullable(status.getParts())
+                .flatMap(List::stream)
+                .filter(part -> part.getEvictedValues() != null && part.getEvictedValues() > 0)
+                .collect(Collectors.toMap(PartUsage::getName, PartUsage::getEvictedValues, Long::sum));
     }
 
     private static Long biggestBytes(PolicyUsageStatus status) {

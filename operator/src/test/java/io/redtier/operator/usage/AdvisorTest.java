@@ -49,7 +49,7 @@ class AdvisorTest {
                                 + " To compare TTLs before Redis evicts, run kubectl redtier advise catalog -n shop.",
                         "Cache banners holds 30% of the data and serves 3% of the cache hits. Shorten spec.caches.banners.ttl from 1h to 30m."
                                 + " To compare TTLs before Redis evicts, run kubectl redtier advise web -n ads.");
-        assertThat(PolicyUsageStatuses.of(ADS, "a/b", full.withAdvice(advice), true, null)
+        assertThat(PolicyUsageStatuses.of(ADS, "a/b", full.withAdvice(advice), EvictionReport.NONE, true, null)
                         .orElseThrow()
                         .getAdvice())
                 .containsExactly(advice.get(1));

@@ -96,8 +96,8 @@ class UsageStatusesTest {
     void aPolicyShowsOnlyItsOwnKeysAndHidesTheirNamesImmediately() {
         ClusterUsage usage = usage(0, Map.of(BANNERS, amount(MIB), PRODUCTS, amount(2 * MIB)));
         PolicyUsageStatus named = policy(usage, true, null);
-        PolicyUsageStatus other =
-                PolicyUsageStatuses.of(SHOP, "a/b", usage, true, null).orElseThrow();
+        PolicyUsageStatus other = PolicyUsageStatuses.of(SHOP, "a/b", usage, EvictionReport.NONE, true, null)
+                .orElseThrow();
 
         assertThat(named.getMemoryBytes()).isEqualTo(MIB);
         assertThat(named.getBiggestKeys()).hasSize(1);
@@ -114,7 +114,8 @@ class UsageStatusesTest {
     }
 
     private static PolicyUsageStatus policy(ClusterUsage usage, boolean keyNames, PolicyUsageStatus before) {
-        return PolicyUsageStatuses.of(ADS, "a/b", usage, keyNames, before).orElseThrow();
+        return PolicyUsageStatuses.of(ADS, "a/b", usage, EvictionReport.NONE, keyNames, before)
+                .orElseThrow();
     }
 
     private static ClusterUsage banners(int second, long mebibytes) {

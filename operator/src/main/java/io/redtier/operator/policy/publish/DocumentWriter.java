@@ -94,6 +94,7 @@ final class DocumentWriter {
         PolicyDocument document = number(content, state, known, problems);
         String json = Generations.json(document);
 
+        watch.declaredCaches().publishing(document);
         List<Policy> owners = resolution.owners(inputs.policies());
         state.users().revokePreviousLocations(state.document(), document);
         // The Secret first: a pod that starts between the two would have a document and no way to Redis until its

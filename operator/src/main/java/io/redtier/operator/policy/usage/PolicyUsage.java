@@ -53,7 +53,12 @@ public class PolicyUsage {
         Optional<ClusterUsage> usage = latest.get(cluster.object());
         if (usage.isPresent()) {
             return PolicyUsageStatuses.of(
-                    PolicyOwners.name(policy.id()), id.text(), usage.get(), keyNames, before.orElse(null));
+                    PolicyOwners.name(policy.id()),
+                    id.text(),
+                    usage.get(),
+                    latest.eviction(cluster.object()),
+                    keyNames,
+                    before.orElse(null));
         }
         return before.filter(shown -> !latest.isExcluded(cluster.object()))
                 .map(shown -> keyNames ? shown : PolicyUsageStatuses.withoutKeyNames(shown));

@@ -12,6 +12,7 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
+import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.usage.Advisor;
@@ -44,7 +45,7 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Schedules the sampling of every Redis that policies use, while this operator is the leader. Thread-safe. */
+/** Schedules sampling and eviction on every Redis that policies use, while this operator is the leader. Thread-safe. */
 @ApplicationScoped
 public class UsageMonitor {
 
@@ -65,6 +66,7 @@ public class UsageMonitor {
     private final PolicySettings settings;
     private final Clock clock;
     private Run run;
+    private EvictionMonitor eviction;
 
     public UsageMonitor(
             PolicyWatch watch,
@@ -83,10 +85,17 @@ public class UsageMonitor {
         this.clock = clock;
     }
 
-    /** Starts sampling, unless it has started already. */
+    /** Starts sampling and eviction, unless they have started already. */
     public synchronized void start() {
         if (run == null) {
             latest.expectEvery(settings.sampleEvery());
+            ProtectionStore protections =
+                    new ProtectionStore(new RedisDocuments(connector), settings.moveGrace(), clock);
+            eviction = new EvictionMonitor(
+                    new ClusterEviction.Services(watch, endpoints, connector, protections, registry, settings),
+                    latest,
+                    clock);
+            eviction.start();
             run = new Run();
             Future<?> unused =
                     run.scheduler.scheduleWithFixedDelay(run::tick, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
@@ -94,12 +103,13 @@ public class UsageMonitor {
     }
 
     /**
-     * Stops sampling, and removes the estimates and metrics.
+     * Stops sampling and eviction, and removes the estimates and metrics.
      *
      * @param end interrupts the tasks of an executor and waits for them
      */
     public synchronized void stop(Consumer<ExecutorService> end) {
         if (run != null) {
+            eviction.stop(end);
             end.accept(run.scheduler);
             end.accept(run.workers);
             end.accept(run.externalWorkers);

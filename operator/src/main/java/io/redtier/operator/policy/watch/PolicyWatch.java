@@ -46,6 +46,7 @@ public class PolicyWatch {
     private final PolicyIndex book = new PolicyIndex();
     private final WatchedPolicies policyObjects;
     private final KeyPrefixOwnership keyPrefixOwnership = new KeyPrefixOwnership();
+    private final DeclaredCaches declaredCaches = new DeclaredCaches();
     private final RecentResults recentResults = new RecentResults();
     private final AffectedPolicies affectedPolicies = new AffectedPolicies(book, recentResults, keyPrefixOwnership);
     private final Workloads workloads;
@@ -156,15 +157,18 @@ public class PolicyWatch {
             throw e;
         }
         policyObjects.fillIndex();
+        declaredCaches.clear();
         published()
                 // Those without a policy, too: their instances use the keys until the document is withdrawn.
-                .forEach(workload -> keyPrefixOwnership.recall(
-                        workload,
-                        PublishedDocuments.load(workload, this)
-                                .map(Recalled::claims)
-                                .orElse(Set.of())));
+                .forEach(this::recall);
         userSecrets.claims(workload -> isHidden(workload.namespace())).forEach(keyPrefixOwnership::recall);
         complete = true;
+    }
+
+    private void recall(Workload workload) {
+        Optional<Recalled> recalled = PublishedDocuments.load(workload, this);
+        keyPrefixOwnership.recall(workload, recalled.map(Recalled::claims).orElse(Set.of()));
+        declaredCaches.published(workload, recalled.map(Recalled::document));
     }
 
     /** Whether a watched namespace is inaccessible, so that its objects are unknown. */
@@ -229,6 +233,11 @@ public class PolicyWatch {
         return keyPrefixOwnership;
     }
 
+    /** Returns the caches of the published documents. */
+    public DeclaredCaches declaredCaches() {
+        return declaredCaches;
+    }
+
     /** What came of publishing workloads, as long as nothing has changed for them. */
     public RecentResults recentResults() {
         return recentResults;
@@ -237,6 +246,7 @@ public class PolicyWatch {
     /** Notes what is in force for a workload; who waits for keys that it has no longer is looked at again. */
     public void inForce(Workload workload, Optional<PolicyDocument> document) {
         keyPrefixOwnership.published(workload, document).forEach(affectedPolicies::released);
+        declaredCaches.published(workload, document);
     }
 
     /** Whether a workload exists. */

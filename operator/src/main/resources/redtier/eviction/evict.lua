@@ -1,0 +1,52 @@
+-- Deletes a cached value that nobody has used or replaced since the operator inspected it.
+-- KEYS 1 value
+-- ARGV 1 its PEXPIRETIME at the inspection, 2 the least idle time in seconds that it has if nobody has used it since
+-- Reply the freed bytes | 0 the key is gone, was used or was replaced | -1 it lacks the TTL or the content of a value
+local key = KEYS[1]
+if redis.call('PEXPIRETIME', key) ~= tonumber(ARGV[1]) or redis.call('OBJECT', 'IDLETIME', key) < tonumber(ARGV[2]) then
+  return 0
+end
+
+-- The first byte alone could also be that of a bitmap. See "Caches" in docs/stored-formats.md.
+local function has_stamp(head)
+  local version = head:byte(1)
+  if #head < 22 or (version ~= 1 and version ~= 2) then
+    return false
+  end
+  local generation, expiry = struct.unpack('>di8', head, 2)
+  if generation ~= 0 then
+    return generation == -1 or (math.abs(generation) > 1e15 and math.abs(generation) < 2 ^ 53)
+  end
+  return (expiry > 1e12 and expiry < 1e13) or (version == 2 and (head:byte(23) == 20 or head:byte(23) == 36))
+end
+
+-- Checks both ends. A number counts only with its label of whitespace, because a counter is a number too.
+local function is_json(head)
+  local closing = ({['{'] = '}', ['['] = ']', ['"'] = '"'})[head:sub(1, 1)]
+  if closing then
+    return redis.call('GETRANGE', key, -128, -1):reverse():match('%S') == closing
+  end
+  local word = head:match('^(%l+)%s*$')
+  return word == 'null' or word == 'true' or word == 'false' or head:find('^%-?%d[%d.eE+-]*%s%s+$') ~= nil
+end
+
+local function is_value()
+  local kind = redis.call('TYPE', key).ok
+  if kind ~= 'string' then
+    return kind == 'hash' and redis.call('HSTRLEN', key, '@redtier') >= 21
+  end
+  local head = redis.call('GETRANGE', key, 0, 63)
+  local is_gzip = head:sub(1, 3) == '\31\139\8'
+  -- A map in CBOR whose first key is "status".
+  local is_response = head:find('^[\167\191]\102status') ~= nil
+  return is_gzip or is_response or has_stamp(head) or is_json(head)
+end
+
+if ARGV[1] == '-1' or not is_value() then
+  -- Otherwise such keys would stay the coldest of each sample, and no value would be selected.
+  redis.call('TOUCH', key)
+  return -1
+end
+local bytes = redis.call('MEMORY', 'USAGE', key)
+redis.call('UNLINK', key)
+return bytes
