@@ -54,5 +54,10 @@ if owner and owner ~= ARGV[1] and string.sub(owner, 1, 2) ~= 'ls' then
     return {3}
   end
 end
-redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[2])
+if owner == ARGV[1] then
+  -- Unlike SET, this works on a full Redis.
+  redis.call('PEXPIRE', KEYS[2], ARGV[2])
+else
+  redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[2])
+end
 return {2}

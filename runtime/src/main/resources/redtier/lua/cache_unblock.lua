@@ -14,9 +14,10 @@ for writer in string.gmatch(string.sub(lease, 4), '[^,]+') do
     others[#others + 1] = writer
   end
 end
+local left = math.max(1, redis.call('PTTL', KEYS[1]))
+-- The first write needs no memory, so a full Redis accepts the script.
+redis.call('DEL', KEYS[1])
 if #others > 0 then
-  redis.call('SET', KEYS[1], 'w0:' .. table.concat(others, ','), 'PX', math.max(1, redis.call('PTTL', KEYS[1])))
-else
-  redis.call('DEL', KEYS[1])
+  redis.call('SET', KEYS[1], 'w0:' .. table.concat(others, ','), 'PX', left)
 end
 return 1

@@ -20,6 +20,10 @@ if ARGV[3] == '' then
   redis.call('ZREM', KEYS[1], ARGV[1])
   redis.call('HDEL', KEYS[2], ARGV[1])
 else
+  if redis.call('ZSCORE', KEYS[1], ARGV[1]) then
+    -- This write needs no memory, so a full Redis accepts the renewal of a report.
+    redis.call('PEXPIRE', KEYS[1], ARGV[2])
+  end
   redis.call('ZADD', KEYS[1], string.format('%.0f', now), ARGV[1])
   redis.call('HSET', KEYS[2], ARGV[1], ARGV[3])
   redis.call('PEXPIRE', KEYS[1], ARGV[2])

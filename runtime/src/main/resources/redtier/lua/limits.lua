@@ -52,6 +52,9 @@ local length, entry, search
 local times, fit, alien = 1, 0, false
 -- Where a request to be given back was counted, and whether something was given back.
 local counted, changed
+-- The error of a full Redis, and whether a limit has a counter. Permits begin with a write that needs no memory, after which
+-- Redis would accept any number of new counters.
+local full, grows
 local states = limits > 1 and not apart and {}
 local replies = limits > 1 and {}
 
@@ -77,6 +80,17 @@ for step = 1, 2 * limits do
       times = read('>d', ARGV[limits + 2], 8 * i - 7)
     elseif mode == '-1' then
       counted = read('>d', ARGV[i + 1], 43)
+      -- A refund needs no memory. This first write lets a full Redis accept it.
+      local left = call('PTTL', key)
+      if left > 0 then
+        call('PEXPIRE', key, string.format('%.0f', left))
+      end
+    end
+    if kind ~= 'P' then
+      grows = true
+    elseif states and mode == '1' and not full then
+      local probe = redis.pcall('ZADD', key, 'XX', 0, '')
+      full = type(probe) == 'table' and probe
     end
     local state = ask(kind == 'L' and 'LLEN' or kind == 'P' and 'ZCARD' or 'GET', key)
     if apart then
@@ -304,6 +318,9 @@ for step = 1, 2 * limits do
         fit, lives}
     end
   else
+    if full and grows and allowed == 1 then
+      return full
+    end
     if states then
       key, kind, limit, window, tick, cost, now, used, stamp, before, free, retry, delay, first, changed, fit,
         lives = unpack(states[i])
@@ -332,11 +349,12 @@ for step = 1, 2 * limits do
     if change > 0 or changed then
       local ttl = max(1, ceil(reset * tick / 1000))
       if kind == 'L' then
-        if first > 0 then
-          call('LTRIM', key, first, -1)
-        end
         for sum = cost, change, cost do
           call('RPUSH', key, write('>ddd', now, stamp + sum, cost))
+        end
+        -- After RPUSH, because a full Redis checks only the first write.
+        if first > 0 then
+          call('LTRIM', key, first, -1)
         end
         call('PEXPIRE', key, ttl)
       elseif kind == 'P' then

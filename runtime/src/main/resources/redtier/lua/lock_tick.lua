@@ -7,5 +7,10 @@ local owner = redis.call('GET', KEYS[1])
 if owner and owner ~= ARGV[1] and ARGV[3] ~= '1' then
   return 0
 end
-redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+if owner == ARGV[1] then
+  -- Unlike SET, this works on a full Redis.
+  redis.call('PEXPIRE', KEYS[1], ARGV[2])
+else
+  redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+end
 return 1

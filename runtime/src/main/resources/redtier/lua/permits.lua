@@ -6,8 +6,9 @@
 -- Safe to repeat. A renewal adds a permit that is missing, for example after a failover, even if that exceeds the
 -- limit: the request is still running, and further requests have to wait for it.
 local lease = tonumber(ARGV[2])
+-- The first write needs no memory, so a full Redis accepts a renewal too.
+redis.call('ZREM', KEYS[1], ARGV[1])
 if lease == 0 then
-  redis.call('ZREM', KEYS[1], ARGV[1])
   return 1
 end
 local time = redis.call('TIME')
