@@ -44,6 +44,7 @@ final class Generations {
     private final AtomicLong current = new AtomicLong();
     private volatile long checkedAt = System.nanoTime() - MAX_AGE.toNanos();
     private volatile long doubtedAt = checkedAt;
+    private volatile long raisedAt = checkedAt;
     private volatile long copyCheckedAt = System.nanoTime() - MAX_AGE_OF_COPY.toNanos();
     private volatile Duration kept = LONGEST_KEPT;
     private volatile boolean usesTags;
@@ -73,6 +74,7 @@ final class Generations {
     /** Notes the generation of a value or message that was read. */
     void observe(long generation) {
         if (generation > current.get()) {
+            raisedAt = System.nanoTime();
             current.accumulateAndGet(generation, Math::max);
         }
     }
@@ -211,6 +213,11 @@ final class Generations {
         checkedAt = checked;
         if (stored != null) {
             observe(number(stored));
+            if (number(stored) < current() && checked - raisedAt > 0) {
+                // Redis has lost a purge: in a failover, or because an instance that missed it has restored the evicted
+                // key.
+                restore();
+            }
         } else if (current() > 0 || checked - copyCheckedAt >= MAX_AGE_OF_COPY.toNanos()) {
             copyCheckedAt = checked;
             restore();
