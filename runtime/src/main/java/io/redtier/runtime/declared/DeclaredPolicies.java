@@ -29,7 +29,8 @@ public record DeclaredPolicies(PolicyDocument document, Map<String, String> cred
 
     private static final Pattern PROPERTY =
             Pattern.compile("redtier\\.(redis|caches|locks|queues|limits)(?:\\.|(?=\\[))(.+)");
-    private static final Set<String> REDIS_SETTINGS = Set.of("address", "username", "password", "keyprefix");
+    private static final Set<String> REDIS_SETTINGS =
+            Set.of("address", "username", "password", "keyprefix", "reservepercent");
     private static final String CLUSTER = "local/redis";
     /** No binding Secret has entries with this prefix. */
     private static final String BINDING_PATH = "application-properties.";
@@ -76,7 +77,8 @@ public record DeclaredPolicies(PolicyDocument document, Map<String, String> cred
             } else if (REDIS_SETTINGS.contains(PolicyFields.relaxed(name.group(2)))) {
                 redis.put(PolicyFields.relaxed(name.group(2)), value.strip());
             } else {
-                errors.add(property + ": unknown property; use address, username, password or key-prefix");
+                errors.add(property
+                        + ": unknown property; use address, username, password, key-prefix or reserve-percent");
             }
         });
         if (!errors.isEmpty()) {
@@ -107,6 +109,7 @@ public record DeclaredPolicies(PolicyDocument document, Map<String, String> cred
                 .put("mode", "Standalone")
                 .put("tls", address.getScheme().equals("rediss"))
                 .put("bindingPath", BINDING_PATH)
+                .put("reservePercent", reservePercent(redis.get("reservepercent")))
                 .putArray("endpoints")
                 .add(address.getHost() + ":" + (address.getPort() < 0 ? DEFAULT_PORT : address.getPort()));
         try {
@@ -118,6 +121,14 @@ public record DeclaredPolicies(PolicyDocument document, Map<String, String> cred
                     .map(error -> "redtier." + error.path() + ": " + error.problem())
                     .toList());
         }
+    }
+
+    private static Integer reservePercent(String written) {
+        if (written != null && !written.matches("[0-4]?[0-9]|50")) {
+            throw invalid(List.of("redtier.redis.reserve-percent: \"" + written
+                    + "\" is not a whole number from 0 to 50; use for example 10, or 0 for no reserve"));
+        }
+        return written == null ? null : Integer.valueOf(written);
     }
 
     private static URI address(String written) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param tls         whether connections use TLS
  * @param bindingPath prefix of this cluster's files in the binding folder, for example {@code shop.shop.}; may be empty
  * @param sharded     whether the endpoint is a proxy that requires the keys of a script to be in one hash slot
+ * @param reservePercent the share of {@code maxmemory} that caches leave free with {@code noeviction}; null for the default
  */
 public record ClusterEntry(
         Mode mode,
@@ -19,7 +20,9 @@ public record ClusterEntry(
         String primaryName,
         boolean tls,
         String bindingPath,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sharded) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sharded,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Integer reservePercent) {
+    private static final int DEFAULT_RESERVE_PERCENT = 10;
 
     /** How clients find the writable node. */
     public enum Mode {
@@ -38,5 +41,26 @@ public record ClusterEntry(
     /** Creates an entry whose endpoint is not a proxy for shards. */
     public ClusterEntry(Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath) {
         this(mode, endpoints, primaryName, tls, bindingPath, false);
+    }
+
+    /** Creates an entry with the default reserve. */
+    public ClusterEntry(
+            Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath, boolean sharded) {
+        this(mode, endpoints, primaryName, tls, bindingPath, sharded, null);
+    }
+
+    /** Returns the reserve in percent of {@code maxmemory}; 0 if it is turned off. */
+    public int effectiveReservePercent() {
+        return reservePercent == null ? DEFAULT_RESERVE_PERCENT : reservePercent;
+    }
+
+    /** Returns this entry with another reserve; null selects the default. */
+    public ClusterEntry withReservePercent(Integer percent) {
+        return new ClusterEntry(mode, endpoints, primaryName, tls, bindingPath, sharded, percent);
+    }
+
+    /** Returns whether a connection for this entry also serves the other entry, which may be null. */
+    public boolean connectsLike(ClusterEntry other) {
+        return other != null && withReservePercent(other.reservePercent).equals(other);
     }
 }

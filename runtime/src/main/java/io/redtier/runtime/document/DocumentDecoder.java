@@ -147,7 +147,13 @@ final class DocumentDecoder {
                             + " digits, '-', '_' and '.', such as \"shop.shop.\"");
         }
         return new ClusterEntry(
-                mode, endpoints, primaryName, node.bool("tls", false), bindingPath, node.bool("sharded", false));
+                mode,
+                endpoints,
+                primaryName,
+                node.bool("tls", false),
+                bindingPath,
+                node.bool("sharded", false),
+                node.has("reservePercent") ? Integer.valueOf((int) node.integer("reservePercent", null, 0, 50)) : null);
     }
 
     private LockEntry lock(DocumentNode node) {

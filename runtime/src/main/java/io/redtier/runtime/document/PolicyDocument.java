@@ -192,7 +192,7 @@ public record PolicyDocument(
         clusters.forEach((name, connection) -> {
             if (!used.contains(name)) {
                 used.stream()
-                        .filter(other -> connection.equals(clusters.get(other)))
+                        .filter(other -> connection.connectsLike(clusters.get(other)))
                         .findFirst()
                         .ifPresent(other -> aliases.put(name, other));
             }

@@ -42,7 +42,7 @@ final class BacklogConnections {
         Map<String, RedisConnection> next = new HashMap<>();
         needed.forEach((name, entry) -> next.put(
                 name,
-                entry.equals(entries.get(name))
+                entry.connectsLike(entries.get(name))
                         ? connections.get(name)
                         : new RedisConnection(name, entry, settings, meters)));
         connections.forEach((name, connection) -> {

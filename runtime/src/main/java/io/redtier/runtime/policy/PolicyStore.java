@@ -277,7 +277,7 @@ public final class PolicyStore implements AutoCloseable {
         document.clusters().forEach((name, cluster) -> {
             if (!aliases.containsKey(name)) {
                 boolean same = active.redis(name) != null
-                        && cluster.equals(previous.clusters().get(name));
+                        && cluster.connectsLike(previous.clusters().get(name));
                 kept.put(name, same ? active.redis(name) : new RedisConnection(name, cluster, settings, meters));
             }
         });

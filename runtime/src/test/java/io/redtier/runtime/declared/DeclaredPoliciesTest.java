@@ -21,6 +21,18 @@ class DeclaredPoliciesTest {
     }
 
     @Test
+    void readsTheReserve() {
+        assertThat(read("caches.a.ttl=1h\nredis.reserve-percent=0")
+                        .document()
+                        .clusters()
+                        .get("local/redis")
+                        .effectiveReservePercent())
+                .isZero();
+        assertThatThrownBy(() -> read("caches.a.ttl=1h\nredis.reserve-percent=10%"))
+                .hasMessageContaining("redtier.redis.reserve-percent: \"10%\" is not a whole number from 0 to 50");
+    }
+
+    @Test
     void readsPropertiesInEachNotation() {
         PolicyDocument document = read("""
                 caches.usersByLogin.ttl=1h\s

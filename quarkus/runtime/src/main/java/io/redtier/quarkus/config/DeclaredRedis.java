@@ -21,4 +21,7 @@ public interface DeclaredRedis {
 
     /** Prefix of this application's keys; by default "app:". */
     Optional<String> keyPrefix();
+
+    /** Percentage of maxmemory that caches leave free on a Redis with noeviction: 0 to 50, by default 10. */
+    Optional<String> reservePercent();
 }
