@@ -23,6 +23,7 @@ nav:
       - resilience.md
       - maintenance.md
       - memory-usage.md
+      - full-redis.md
       - resources.md
       - Backup and migration:
           - backup.md

@@ -1,7 +1,8 @@
 -- Removes a value and keeps others from rebuilding it while its origin is written, or goes on to do so. The lease says who
 -- writes: "w", "1" if nothing else has changed the value meanwhile, else "0", ":", and the writers with commas between.
 -- KEYS 1 value, 2 lease
--- ARGV 1 writer (random), 2 lease in ms, 3 "1" it goes on, 4 channel or "" to tell nobody, 5 message
+-- ARGV 1 writer (random), 2 lease in ms, 3 "1" it goes on, 4 channel or "" to tell nobody, 5 message, 6 "1" a full Redis
+--      rejects the call, and keeps the value
 -- Reply 1
 -- Safe to repeat.
 local lease = redis.call('GET', KEYS[2]) or ''
@@ -11,6 +12,9 @@ local lasts = math.max(redis.call('PTTL', KEYS[2]), tonumber(ARGV[2]))
 if known and ARGV[3] == '1' then
   redis.call('PEXPIRE', KEYS[2], lasts)
   return 1
+end
+if ARGV[6] == '1' then
+  redis.call('SETRANGE', KEYS[2], 0, '')
 end
 -- First, as a Redis that is full refuses a script whose first write may need memory.
 redis.call('DEL', KEYS[1])

@@ -3,25 +3,29 @@
 -- was loaded before it is never stored after it.
 -- Source: lease tokens as in "Scaling Memcache at Facebook" (NSDI 2013), section 3.2.1.
 -- KEYS 1 value, 2 lease
--- ARGV 1 owner of the lease, or "" to store in any case, 2 ttl in ms, 3 channel or "" to tell nobody, 4 message, 5 value,
---      or 5, 6... fields and values of a Hash, or nothing if there is no value any more
--- Reply 1 stored | 0 the lease is gone, nothing written
+-- ARGV 1 owner of the lease, or "" to store in any case, 2 ttl in ms, 3 channel or "" to tell nobody, 4 message, 5 rule,
+--      6... the value as for cache_room.lua, or nothing if there is no value any more
+-- Reply 1 stored | 0 the lease is gone, nothing written | 2 refused for lack of memory; after a check {that, allowance}
 -- Safe to repeat: who stored it finds the lease gone, and says that it was not stored.
+-- luacheck: read globals cache_room cache_write
+local refused, allowance = cache_room()
 if ARGV[1] ~= '' and redis.call('GET', KEYS[2]) ~= ARGV[1] then
-  return 0
+  local outcome = refused and 2 or 0
+  return allowance and {outcome, allowance} or outcome
 end
 -- Whether there is anything to tell.
 local changed = true
-if ARGV[6] then
-  redis.call('DEL', KEYS[1])
-  for i = 5, #ARGV, 2 do
-    redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
+if ARGV[6] and not refused then
+  local stored, failure = cache_write()
+  if failure then
+    return failure
   end
-  redis.call('PEXPIRE', KEYS[1], ARGV[2])
-elseif ARGV[5] then
-  redis.call('SET', KEYS[1], ARGV[5], 'PX', ARGV[2])
-else
+  refused = not stored
+elseif not refused then
   changed = redis.call('DEL', KEYS[1]) == 1
+end
+if refused and string.sub(ARGV[5], 1, 1) == 'd' then
+  redis.call('DEL', KEYS[1])
 end
 if redis.call('GETRANGE', KEYS[2], 0, 0) == 'w' then
   redis.call('SETRANGE', KEYS[2], 1, '0')
@@ -31,4 +35,5 @@ end
 if changed and ARGV[3] ~= '' then
   redis.call('PUBLISH', ARGV[3], ARGV[4])
 end
-return 1
+local outcome = refused and 2 or 1
+return allowance and {outcome, allowance} or outcome

@@ -1,12 +1,21 @@
 -- Ends the hold of a writer, see cache_hold.lua, and stores what it wrote if nothing else has changed the value meanwhile:
 -- else only the origin knows what is current, and nothing is cached.
 -- KEYS 1 value, 2 lease
--- ARGV 1 writer, 2 ttl in ms, 3 channel or "" to tell nobody, 4 message, 5 value, or 5, 6... fields and values of a Hash, or
---      nothing if nothing is to be cached
--- Reply 1 stored | 0 nothing is cached
+-- ARGV 1 writer, 2 ttl in ms, 3 channel or "" to tell nobody, 4 message, 5 rule, 6... the value as for cache_room.lua, or
+--      nothing if nothing is to be cached. The previous value is deleted under every rule, because the origin has changed
+-- Reply 1 stored | 0 nothing is cached | 2 refused for lack of memory; after a check {that, allowance}
 -- Safe to repeat: nothing is cached then.
+-- luacheck: read globals cache_room cache_write
+local refused, allowance = cache_room()
 local lease = redis.call('GET', KEYS[2]) or ''
-redis.call('DEL', KEYS[1])
+local stored = false
+if ARGV[6] and not refused and lease == 'w1:' .. ARGV[1] then
+  stored = cache_write()
+  refused = not stored
+end
+if not stored then
+  redis.call('DEL', KEYS[1])
+end
 local others = {}
 if string.sub(lease, 1, 1) == 'w' then
   for writer in string.gmatch(string.sub(lease, 4), '[^,]+') do
@@ -20,16 +29,8 @@ if #others > 0 then
 else
   redis.call('DEL', KEYS[2])
 end
-local stored = ARGV[5] and lease == 'w1:' .. ARGV[1]
-if stored and ARGV[6] then
-  for i = 5, #ARGV, 2 do
-    redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
-  end
-  redis.call('PEXPIRE', KEYS[1], ARGV[2])
-elseif stored then
-  redis.call('SET', KEYS[1], ARGV[5], 'PX', ARGV[2])
-end
 if ARGV[3] ~= '' then
   redis.call('PUBLISH', ARGV[3], ARGV[4])
 end
-return stored and 1 or 0
+local outcome = stored and 1 or refused and 2 or 0
+return allowance and {outcome, allowance} or outcome

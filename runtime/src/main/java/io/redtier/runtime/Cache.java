@@ -59,7 +59,8 @@ public interface Cache<T> {
     Map<String, Lookup<T>> getAll(Collection<String> keys, BulkCacheLoader<? extends T> loader);
 
     /**
-     * Stores many values like {@link #put(String, Object)}, with one round trip per 1000 values or 4 MiB.
+     * Stores many values like {@link #put(String, Object)}, with one round trip per 1000 values or 4 MiB. Checks
+     * of the memory reserve can add round trips.
      *
      * @return whether all values were stored
      */
@@ -89,8 +90,8 @@ public interface Cache<T> {
      * <p>With the strategy {@code WriteBehind}, the change is recorded in Redis and {@linkplain WriteBehind written to
      * the origin later}. The first read after the change counts as a load.
      *
-     * @return false if the value was not stored, for example because Redis is unavailable. A value that is too large
-     *     invalidates the key
+     * @return false if the value was not stored, for example because Redis is unavailable. A value that is too large,
+     *     or for which Redis has no memory, invalidates the key. With {@code Fail}, a full Redis keeps the previous value
      * @throws IllegalArgumentException with {@code WriteBehind}, if the value is too large or would lose data as JSON
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail} or {@code WriteBehind}
      * @throws WriteBehindFullException if too many changes are pending
@@ -111,7 +112,8 @@ public interface Cache<T> {
      *     invalidation, and meanwhile treats the affected values as absent
      * @throws CacheWriteException if the writer threw a checked exception. Unchecked exceptions pass unchanged
      * @throws IllegalArgumentException if the value cannot be written as JSON. The writer is not called
-     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}, before the writer is called
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}, before the writer is called. It is
+     *     also thrown afterwards if Redis has become full meanwhile, and its message then says so
      */
     boolean put(String key, T value, CacheWriter<? super T> writer);
 

@@ -191,18 +191,14 @@ final class AsyncLoads {
     /** @param encoded null deletes the previous value */
     private <T> CompletableFuture<Boolean> write(LeasedLoad<T> load, EncodedEntry<T> encoded) {
         CacheStore store = load.store();
-        return store.eval(
-                        operations.calls(),
-                        CacheStore.STORE,
-                        encoded == null
-                                ? store.removeCall(load.owner())
-                                : store.storeCall(load.owner(), encoded.parts(), encoded.ttl()))
-                .handle((reply, failure) -> {
-                    if (failure != null) {
-                        load.notStored(encoded, failure);
-                    }
-                    return failure == null && load.stored(encoded, ScriptValues.isOne(reply));
-                });
+        CompletableFuture<Boolean> stored = encoded == null
+                ? store.eval(operations.calls(), CacheStore.STORE, store.removeCall(load.owner()))
+                        .thenApply(reply -> load.removed(ScriptValues.isOne(reply)))
+                : load.writeOf(encoded).run(operations.calls()).thenApply(outcome -> load.stored(encoded, outcome));
+        return stored.exceptionally(failure -> {
+            load.notStored(encoded, failure);
+            return false;
+        });
     }
 
     /** Never fails: without Redis the lease is released later. */

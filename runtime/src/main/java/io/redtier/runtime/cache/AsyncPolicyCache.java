@@ -15,6 +15,7 @@ import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
@@ -153,12 +154,16 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
         CacheVersion version = new CacheVersion(snapshot.generations().current(), tagPosition);
         EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, meters.lastLoadMillis());
         CacheStore store = snapshot.store(key);
-        Supplier<CompletableFuture<Object>> call = () -> encoded == null
+        AtomicBoolean stored = new AtomicBoolean(value == null);
+        Supplier<CompletableFuture<Void>> call = () -> encoded == null
                 ? store.eval(operations.calls(), CacheStore.INVALIDATE, store.invalidateCall())
-                : store.eval(operations.calls(), CacheStore.STORE, store.putCall(encoded.parts(), encoded.ttl()));
+                        .thenAccept(reply -> {})
+                : ValueWrite.put(snapshot, key, encoded)
+                        .run(operations.calls())
+                        .thenAccept(outcome -> stored.set(outcome == ValueWrite.Outcome.STORED));
         return Change.put(snapshot, key).runAsync(call).thenApply(done -> {
             RecordedStores.written(snapshot, key, encoded);
-            return done && (encoded != null || value == null);
+            return done && stored.get();
         });
     }
 

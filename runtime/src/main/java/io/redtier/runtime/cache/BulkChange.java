@@ -1,6 +1,5 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,27 +44,20 @@ record BulkChange<T>(CacheSnapshot<T> snapshot) {
         });
         toStore.keySet().removeAll(unstorable);
         boolean done = delete(unstorable, Change.Kind.PUT);
+        List<String> refused = new ArrayList<>();
+        BulkWrite write = new BulkWrite(snapshot.redis(), (key, outcome) -> {
+            if (outcome != ValueWrite.Outcome.STORED) {
+                refused.add(key);
+            }
+        });
         for (List<String> keys : BatchSizer.split(
                 toStore.keySet(), key -> EncodedEntry.size(toStore.get(key).parts()))) {
-            done &= Change.of(snapshot, Change.Kind.PUT, keys).run(() -> store(keys, toStore));
+            done &= Change.of(snapshot, Change.Kind.PUT, keys)
+                    .run(() -> write.run(keys, key -> ValueWrite.put(snapshot, key, toStore.get(key))));
             keys.forEach(ended);
         }
         toStore.forEach((key, encoded) -> RecordedStores.written(snapshot, key, encoded));
-        return done && unstorable.stream().allMatch(key -> values.get(key) == null);
-    }
-
-    private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
-        if (snapshot.isHash() || snapshot.redis().hasSlots()) {
-            List<ScriptBatch.Call> calls = new ArrayList<>(keys.size());
-            keys.forEach(key -> calls.add(snapshot.store(key)
-                    .putCall(toStore.get(key).parts(), toStore.get(key).ttl())));
-            ScriptBatch.run(snapshot.redis(), CacheStore.STORE, calls);
-        } else {
-            List<EntryWrites.Entry> entries = new ArrayList<>(keys.size());
-            keys.forEach(key -> entries.add(snapshot.store(key)
-                    .entry(toStore.get(key).parts().get(0), toStore.get(key).ttl())));
-            EntryWrites.putAll(snapshot.redis(), entries);
-        }
+        return done && refused.isEmpty() && unstorable.stream().allMatch(key -> values.get(key) == null);
     }
 
     /** Whether Redis was available. */

@@ -4,7 +4,6 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.redis.ScriptValues;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
@@ -50,7 +49,7 @@ final class BulkLeases<T> {
                 store -> store.leaseCall(
                         owner,
                         snapshot.lease(),
-                        snapshot.isExclusive(),
+                        snapshot.isExclusive(store),
                         snapshot.generations().current(),
                         keys.size() == 1 ? Long.MAX_VALUE : longest));
         Map<String, LeaseReply> byKey = new LinkedHashMap<>();
@@ -72,7 +71,7 @@ final class BulkLeases<T> {
     }
 
     private LeasedLoad<T> load(String key) {
-        return new LeasedLoad<>(snapshot, key, stores.get(key), owner, version, marks.get(key));
+        return new LeasedLoad<>(snapshot, key, stores.get(key), owner, version, marks.get(key), ValueWrite.Kind.LOAD);
     }
 
     boolean holds(String key) {
@@ -126,24 +125,13 @@ final class BulkLeases<T> {
     }
 
     private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
-        List<ScriptBatch.Call> calls = keys.stream()
-                .map(key -> stores.get(key)
-                        .storeCall(
-                                owner,
-                                toStore.get(key).parts(),
-                                toStore.get(key).ttl()))
-                .toList();
-        List<Object> replies = ScriptBatch.run(snapshot.redis(), CacheStore.STORE, calls);
-        for (int i = 0; i < keys.size(); i++) {
-            String key = keys.get(i);
-            if (ScriptValues.isOne(replies.get(i))) {
+        BulkWrite write = new BulkWrite(snapshot.redis(), (key, outcome) -> {
+            if (load(key).stored(toStore.get(key), outcome)) {
                 stored.add(key);
                 snapshot.batchSizer().record(EncodedEntry.size(toStore.get(key).parts()));
-                snapshot.keepNear(key, marks.get(key), toStore.get(key));
-            } else {
-                snapshot.meters().count(Event.DISCARDED);
             }
-        }
+        });
+        write.run(keys, key -> load(key).writeOf(toStore.get(key)));
     }
 
     /** Releases the leases under which nothing was stored. */

@@ -108,6 +108,8 @@ final class CacheMeters {
         TOO_LARGE,
         /** A value was not stored, because the namespace exceeds its memory budget. */
         OVER_BUDGET,
+        /** A value was not stored, because Redis is full or has only its reserve left. */
+        NO_MEMORY,
         /** A value was not stored, because it would have come back altered. */
         UNSTORABLE,
         /** A call bypassed the cache, because other instances could not recognize its key. */

@@ -169,10 +169,28 @@ record CacheSnapshot<T>(
         return policy.stampedeProtection().lease();
     }
 
-    boolean isExclusive() {
+    boolean isExclusive(CacheStore store) {
         // Nobody should wait for a value that will not be stored.
         return policy.overBudget() == null
-                && policy.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock;
+                && policy.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock
+                && !isAtReserve(store);
+    }
+
+    boolean holdsOnlyCopy() {
+        return policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail
+                || policy.strategy() == CacheEntry.Strategy.WriteBehind;
+    }
+
+    /** Returns the share of {@code maxmemory} that this cache leaves free. */
+    int reservePercent() {
+        return holdsOnlyCopy()
+                ? 0
+                : active.document().clusters().get(policy.cluster()).effectiveReservePercent();
+    }
+
+    /** Returns whether the primary of an entry has recently refused values. Makes no call to Redis. */
+    boolean isAtReserve(CacheStore store) {
+        return redis.allowance(store.valueKey()).isReached(System.nanoTime()) && reservePercent() > 0;
     }
 
     /**

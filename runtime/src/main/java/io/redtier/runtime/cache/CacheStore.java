@@ -46,7 +46,7 @@ record CacheStore(
         boolean outdated,
         byte[] staleHead) {
     static final Script LEASE = Script.load("cache_lease");
-    static final Script STORE = Script.load("cache_store");
+    static final Script STORE = Script.load("cache_room", "cache_store");
     static final Script INVALIDATE = Script.load("cache_invalidate");
     static final Script RELEASE = Script.load("compare_and_delete");
     static final Script EXPLAIN = Script.load("cache_explain");
@@ -56,10 +56,9 @@ record CacheStore(
     static final Script REFRESH = Script.load("cache_refresh");
     static final Script JOIN = Script.load("cache_join");
     private static final Script HOLD = Script.load("cache_hold");
-    private static final Script WRITTEN = Script.load("cache_written");
+    static final Script WRITTEN = Script.load("cache_room", "cache_written");
     private static final Script UNBLOCK = Script.load("cache_unblock");
     private static final String NOBODY = "";
-    private static final String NOWHERE = "";
 
     /** Returns this entry for a caller that needs the lease to replace a stale value. */
     CacheStore reloading(List<byte[]> stale) {
@@ -107,7 +106,7 @@ record CacheStore(
         if (tagLog != null) {
             arguments.add(bytes(tagLog.acceptedFrom(valueKey)));
         }
-        return new ScriptBatch.Call(List.of(valueKey, leaseKey()), arguments);
+        return new ScriptBatch.Call(keys(), arguments);
     }
 
     /**
@@ -130,16 +129,6 @@ record CacheStore(
         return call(bytes(owner), bytes(lease.toMillis()));
     }
 
-    /** Stores a loaded value, if the lease is still held. */
-    boolean storeUnderLease(String owner, List<byte[]> parts, Duration ttl) {
-        return isOne(eval(STORE, storeCall(owner, parts, ttl)));
-    }
-
-    /** As {@link #storeUnderLease}, and removes the previous value from all near caches. */
-    boolean putUnderLease(String owner, List<byte[]> parts, Duration ttl) {
-        return isOne(eval(STORE, storeCall(owner, channel, parts, ttl)));
-    }
-
     /** Deletes the value, since the load found nothing to store, if the lease is still held. */
     boolean removeUnderLease(String owner) {
         return isOne(eval(STORE, removeCall(owner)));
@@ -147,35 +136,20 @@ record CacheStore(
 
     ScriptBatch.Call removeCall(String owner) {
         // A stale value must also be removed by a load that has outlasted its lease.
-        return storeCall(reloads() ? NOBODY : owner, channel, List.of(), Duration.ZERO);
+        return withoutValue(reloads() ? NOBODY : owner);
     }
 
-    ScriptBatch.Call storeCall(String owner, List<byte[]> parts, Duration ttl) {
-        return storeCall(owner, NOWHERE, parts, ttl);
-    }
-
-    /** Stores a value regardless of leases. */
-    void put(List<byte[]> parts, Duration ttl) {
-        eval(STORE, putCall(parts, ttl));
-    }
-
-    ScriptBatch.Call putCall(List<byte[]> parts, Duration ttl) {
-        return storeCall(NOBODY, channel, parts, ttl);
-    }
-
-    /** As {@link #put}, for a batch of Strings. */
+    /** Returns a put for a batch of Strings. */
     EntryWrites.Entry entry(byte[] value, Duration ttl) {
         return new EntryWrites.Entry(valueKey, leaseKey(), value, ttl.toMillis(), channel, message);
     }
 
-    private ScriptBatch.Call storeCall(String owner, String told, List<byte[]> parts, Duration ttl) {
-        List<byte[]> arguments = new ArrayList<>(4 + parts.size());
-        arguments.add(bytes(owner));
-        arguments.add(bytes(ttl.toMillis()));
-        arguments.add(bytes(told));
-        arguments.add(bytes(message));
-        arguments.addAll(parts);
-        return new ScriptBatch.Call(List.of(valueKey, leaseKey()), arguments);
+    private ScriptBatch.Call withoutValue(String owner) {
+        return call(bytes(owner), bytes(0), bytes(channel), bytes(message), bytes(""));
+    }
+
+    List<String> keys() {
+        return List.of(valueKey, leaseKey());
     }
 
     private String leaseKey() {
@@ -211,12 +185,6 @@ record CacheStore(
 
     ScriptBatch.Call releaseCall(String owner) {
         return new ScriptBatch.Call(List.of(leaseKey()), List.of(bytes(owner)));
-    }
-
-    /** As {@link #put}, and waits through a switchover. */
-    void putPatiently(List<byte[]> parts, Duration ttl) {
-        ScriptBatch.Call call = putCall(parts, ttl);
-        redis.eval(STORE, call.keys(), call.args(), Repeat.PATIENT);
     }
 
     /** As {@link #invalidate}, and waits through a switchover. */
@@ -261,27 +229,27 @@ record CacheStore(
      * Deletes the value and blocks loads while its origin is written.
      *
      * @param goesOn whether this has begun before: the value is removed only if others could have stored one since
+     * @param needsRoom whether a full Redis rejects the call, and keeps the value
      */
-    void blockLoads(String writer, Duration lease, boolean goesOn) {
-        eval(HOLD, call(bytes(writer), bytes(lease.toMillis()), bytes(goesOn ? 1 : 0), bytes(channel), bytes(message)));
+    void blockLoads(String writer, Duration lease, boolean goesOn, boolean needsRoom) {
+        eval(
+                HOLD,
+                call(
+                        bytes(writer),
+                        bytes(lease.toMillis()),
+                        bytes(goesOn ? 1 : 0),
+                        bytes(channel),
+                        bytes(message),
+                        bytes(needsRoom ? 1 : 0)));
     }
 
-    /**
-     * Allows loads again, and stores the written value if nothing else has changed the entry meanwhile.
-     *
-     * @param encoded null: nothing is to be cached
-     */
-    void unblockLoads(String writer, EncodedEntry<?> encoded) {
-        List<byte[]> arguments = new ArrayList<>(List.of(
-                bytes(writer), bytes(encoded == null ? 0 : encoded.ttl().toMillis()), bytes(channel), bytes(message)));
-        if (encoded != null) {
-            arguments.addAll(encoded.parts());
-        }
-        eval(WRITTEN, new ScriptBatch.Call(List.of(valueKey, leaseKey()), arguments));
+    /** Allows loads again, and caches nothing. */
+    void unblockLoads(String writer) {
+        eval(WRITTEN, withoutValue(writer));
     }
 
     private ScriptBatch.Call call(byte[]... arguments) {
-        return new ScriptBatch.Call(List.of(valueKey, leaseKey()), List.of(arguments));
+        return new ScriptBatch.Call(keys(), List.of(arguments));
     }
 
     /** Calls a script for a caller that holds no thread. */
@@ -295,7 +263,7 @@ record CacheStore(
         return reply;
     }
 
-    private Object eval(Script script, ScriptBatch.Call call) {
+    Object eval(Script script, ScriptBatch.Call call) {
         try {
             return redis.eval(script, call.keys(), call.args(), Repeat.SAFE);
         } catch (RedisUnavailableException e) {

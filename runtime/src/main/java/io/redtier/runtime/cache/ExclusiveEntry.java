@@ -74,8 +74,13 @@ public final class ExclusiveEntry {
         boolean stored = false;
         try {
             put.ready().join();
-            stored = encoded != null && load.store().putUnderLease(load.owner(), encoded.parts(), encoded.ttl());
-            return encoded == null || stored;
+            if (encoded == null) {
+                return true;
+            }
+            ValueWrite.Outcome outcome =
+                    new ValueWrite(snapshot, load.store(), ValueWrite.Kind.PUT, load.owner(), encoded).run();
+            stored = outcome == ValueWrite.Outcome.STORED;
+            return outcome != ValueWrite.Outcome.LEASE_LOST;
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             return true;

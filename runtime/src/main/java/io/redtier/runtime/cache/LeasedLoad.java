@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * @param owner      of the lease
  * @param version    of the cache before the load
  * @param mark       of the near cache before the load; null if there is none
+ * @param kind       whether it is a load or a refresh
  */
 record LeasedLoad<T>(
         CacheSnapshot<T> snapshot,
@@ -27,7 +28,8 @@ record LeasedLoad<T>(
         CacheStore store,
         String owner,
         CacheVersion version,
-        NearCache.Mark mark) {
+        NearCache.Mark mark,
+        ValueWrite.Kind kind) {
     private static final Logger LOG = LoggerFactory.getLogger(LeasedLoad.class);
 
     static <T> LeasedLoad<T> of(CacheSnapshot<T> snapshot, String key) {
@@ -35,7 +37,14 @@ record LeasedLoad<T>(
     }
 
     static <T> LeasedLoad<T> of(CacheSnapshot<T> snapshot, String key, String owner) {
-        return new LeasedLoad<>(snapshot, key, snapshot.store(key), owner, snapshot.version(), snapshot.mark(key));
+        return new LeasedLoad<>(
+                snapshot,
+                key,
+                snapshot.store(key),
+                owner,
+                snapshot.version(),
+                snapshot.mark(key),
+                ValueWrite.Kind.LOAD);
     }
 
     /** Returns a load whose lease excludes no other. The scripts recognize it by the start of its owner. */
@@ -45,17 +54,22 @@ record LeasedLoad<T>(
 
     /** Returns the same load under the lease of another owner. */
     LeasedLoad<T> ownedBy(String other) {
-        return new LeasedLoad<>(snapshot, key, store, other, version, mark);
+        return new LeasedLoad<>(snapshot, key, store, other, version, mark, kind);
     }
 
     /** Returns the same load for a value that also gets these tags. */
     LeasedLoad<T> tagged(Collection<String> tags) {
-        return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark);
+        return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark, kind);
     }
 
     /** Returns the same load as the replacement of a stale value. */
     LeasedLoad<T> reloading(List<byte[]> stale) {
-        return new LeasedLoad<>(snapshot, key, store.reloading(stale), owner, version, mark);
+        return new LeasedLoad<>(snapshot, key, store.reloading(stale), owner, version, mark, kind);
+    }
+
+    /** Returns the same load as the early refresh of a valid value. */
+    LeasedLoad<T> refreshing() {
+        return new LeasedLoad<>(snapshot, key, store, owner, version, mark, ValueWrite.Kind.REFRESH);
     }
 
     /** Tries once to get the lease. */
@@ -63,7 +77,7 @@ record LeasedLoad<T>(
         return store.takeLease(
                 owner,
                 snapshot.lease(),
-                snapshot.isExclusive(),
+                snapshot.isExclusive(store),
                 // The current one: an entry that was invalidated meanwhile must not be found again and again.
                 snapshot.generations().current());
     }
@@ -73,7 +87,7 @@ record LeasedLoad<T>(
         return store.leaseCall(
                 owner,
                 snapshot.lease(),
-                snapshot.isExclusive(),
+                snapshot.isExclusive(store),
                 snapshot.generations().current(),
                 Long.MAX_VALUE);
     }
@@ -108,37 +122,35 @@ record LeasedLoad<T>(
 
     private boolean write(EncodedEntry<T> encoded) {
         try {
-            return stored(
-                    encoded,
-                    encoded == null
-                            ? store.removeUnderLease(owner)
-                            : store.storeUnderLease(owner, encoded.parts(), encoded.ttl()));
+            return encoded == null
+                    ? removed(store.removeUnderLease(owner))
+                    : stored(encoded, writeOf(encoded).run());
         } catch (RedisUnavailableException e) {
             notStored(encoded, e);
             return false;
         }
     }
 
-    /**
-     * Ends a store.
-     *
-     * @param encoded null: the previous value was deleted
-     * @param held    whether the lease was still held
-     * @return whether the value is stored
-     */
-    boolean stored(EncodedEntry<T> encoded, boolean held) {
-        if (encoded == null) {
-            if (held) {
-                snapshot.invalidateNear(key);
-            }
-            return false;
+    ValueWrite writeOf(EncodedEntry<T> encoded) {
+        return new ValueWrite(snapshot, store, kind, owner, encoded);
+    }
+
+    /** Ends the deletion of the previous value. Returns false, because no value is stored. */
+    boolean removed(boolean leaseHeld) {
+        if (leaseHeld) {
+            snapshot.invalidateNear(key);
         }
-        if (held) {
-            snapshot.keepNear(key, mark, encoded);
-        } else {
-            snapshot.meters().count(Event.DISCARDED);
+        return false;
+    }
+
+    /** Ends a store, and returns whether the value is stored. */
+    boolean stored(EncodedEntry<T> encoded, ValueWrite.Outcome outcome) {
+        switch (outcome) {
+            case STORED -> snapshot.keepNear(key, mark, encoded);
+            case LEASE_LOST -> snapshot.meters().count(Event.DISCARDED);
+            case NO_MEMORY -> snapshot.invalidateNear(key);
         }
-        return held;
+        return outcome == ValueWrite.Outcome.STORED;
     }
 
     /** @param encoded null if the previous value was to be deleted, which is repeated later for a stale one */

@@ -54,7 +54,7 @@ final class Miss<T> {
     /** Returns the miss of a refresh, which holds the lease. */
     static <T> Miss<T> refreshing(LeasedLoad<T> lease) {
         Miss<T> miss = of(lease.snapshot(), lease.key(), Caller.now());
-        miss.lease = lease;
+        miss.lease = lease.refreshing();
         miss.granted = true;
         return miss;
     }

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads and writes a cache by the policy document in force at each call. */
 public final class PolicyCache<T> implements Cache<T> {
@@ -183,16 +184,16 @@ public final class PolicyCache<T> implements Cache<T> {
     private boolean store(CacheSnapshot<T> snapshot, String key, T value) {
         EncodedEntry<T> encoded =
                 EntryEncoder.encode(snapshot, key, value, snapshot.latestVersion(), meters.lastLoadMillis());
-        CacheStore store = snapshot.store(key);
+        AtomicBoolean stored = new AtomicBoolean(value == null);
         boolean done = Change.put(snapshot, key).run(() -> {
             if (encoded == null) {
-                store.invalidate();
+                snapshot.store(key).invalidate();
             } else {
-                store.put(encoded.parts(), encoded.ttl());
+                stored.set(ValueWrite.put(snapshot, key, encoded).run() == ValueWrite.Outcome.STORED);
             }
         });
         RecordedStores.written(snapshot, key, encoded);
-        return done && (encoded != null || value == null);
+        return done && stored.get();
     }
 
     @Override

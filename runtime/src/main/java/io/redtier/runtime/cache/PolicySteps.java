@@ -247,7 +247,8 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
         // No value has the highest generation, so each counts as absent.
         LeaseReply reply = replace
-                ? load.store().takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(), Long.MAX_VALUE)
+                ? load.store()
+                        .takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(load.store()), Long.MAX_VALUE)
                 : load.tryAcquire();
         Decoded<T> found = snapshot.decodeAnyAge(load.store(), reply.parts());
         if (found != null && snapshot.isStale(found.metadata())) {
@@ -286,7 +287,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         if (!background) {
             return takeAnew(lease) ? new HeldLease<>(lease, false, System.nanoTime(), true) : null;
         }
-        Load load = Refresher.tryStart(snapshot, key);
+        Load load = snapshot.isAtReserve(lease.store()) ? null : Refresher.tryStart(snapshot, key);
         boolean granted = false;
         try {
             granted = load != null && takeAnew(lease);
@@ -370,6 +371,12 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                                 kind == Change.Kind.PUT
                                         ? snapshot.store(key)::invalidatePatiently
                                         : snapshot.store(key)::invalidate);
+    }
+
+    /** Returns whether the primary of a key has recently refused values to keep its reserve. Makes no call to Redis. */
+    public boolean isAtReserve(String key) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        return snapshot != null && snapshot.isAtReserve(snapshot.store(key));
     }
 
     /** Returns the invalidations that Redis has not confirmed. */

@@ -63,7 +63,11 @@ final class Refresher {
         }
         double random = 1 - ThreadLocalRandom.current().nextDouble();
         long left = EarlyRefresh.leftMillis(snapshot.policy(), metadata.loadMillis(), random);
-        return metadata.expiresAt() - snapshot.clock().millis() > left || !running.add(key) ? -1 : left;
+        return metadata.expiresAt() - snapshot.clock().millis() > left
+                        || snapshot.isAtReserve(snapshot.store(key))
+                        || !running.add(key)
+                ? -1
+                : left;
     }
 
     void end(String key) {

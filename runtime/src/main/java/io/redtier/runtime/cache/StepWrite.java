@@ -8,6 +8,7 @@ import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Stores a value or a marker for a caller of {@link PolicySteps}. Each put returns whether the value is stored.
@@ -44,23 +45,28 @@ record StepWrite<T>(String key, T value, Duration kept) {
                 snapshot.latestVersion(),
                 snapshot.meters().lastLoadMillis());
         CacheStore store = snapshot.store(key);
-        Runnable call =
-                encoded == null ? store::invalidatePatiently : () -> store.putPatiently(encoded.parts(), encoded.ttl());
+        AtomicBoolean stored = new AtomicBoolean();
+        Runnable call = encoded == null
+                ? store::invalidatePatiently
+                : () -> stored.set(
+                        ValueWrite.put(snapshot, key, encoded).repeatPatiently() == ValueWrite.Outcome.STORED);
         if (!Change.put(snapshot, key).run(call)) {
             throw new RedisUnavailableException(
                     snapshot.policy().cluster(), "could not replace the cached value; try again", null);
         }
         RecordedStores.written(snapshot, key, encoded);
-        return encoded != null;
+        return stored.get();
     }
 
     private boolean store(CacheSnapshot<T> snapshot, CacheVersion version, Change change) {
         KeyLength.check("cache", snapshot.name(), key);
         EncodedEntry<T> encoded = EntryEncoder.encode(snapshot, key, value, version, 0, kept);
-        boolean done =
-                encoded != null && change.tryRun(() -> snapshot.store(key).put(encoded.parts(), encoded.ttl()));
+        AtomicBoolean stored = new AtomicBoolean();
+        boolean done = encoded != null
+                && change.tryRun(
+                        () -> stored.set(ValueWrite.put(snapshot, key, encoded).run() == ValueWrite.Outcome.STORED));
         RecordedStores.written(snapshot, key, encoded);
-        return done;
+        return done && stored.get();
     }
 
     @SuppressWarnings("unchecked")
@@ -68,6 +74,6 @@ record StepWrite<T>(String key, T value, Duration kept) {
         EncodedEntry<T> encoded = snapshot == null
                 ? null
                 : EntryEncoder.encode(snapshot, key, (T) marker.renewed(), snapshot.version(), 0, kept);
-        return encoded == null ? null : snapshot.store(key).putCall(encoded.parts(), encoded.ttl());
+        return encoded == null ? null : ValueWrite.put(snapshot, key, encoded).call();
     }
 }

@@ -36,19 +36,26 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
                         snapshot.latestVersion(),
                         snapshot.meters().lastLoadMillis())
                 : null;
-        LoadBlock block = new LoadBlock(snapshot.store(key), snapshot.lease());
+        LoadBlock block = new LoadBlock(snapshot, snapshot.store(key));
         boolean written = false;
         try {
-            begin(block);
+            begin(block, encoded != null && snapshot.holdsOnlyCopy());
             LoaderCalls.write(snapshot.name(), key, value, writer);
             written = true;
         } finally {
             // Also if it could not begin: its renewals would block loads for ever.
-            if (!written) {
+            if (!written && !block.refused) {
                 end(block, null);
             }
         }
-        return end(block, encoded == null || snapshot.expiry() == null ? encoded : aged(encoded, encodedAt));
+        boolean ended = end(block, encoded == null || snapshot.expiry() == null ? encoded : aged(encoded, encodedAt));
+        if (block.refused) {
+            snapshot.failIfConfigured(new RedisUnavailableException(
+                    snapshot.policy().cluster(),
+                    "OOM: the origin was written, but Redis has no memory for the new value; free memory, or raise maxmemory",
+                    null));
+        }
+        return ended;
     }
 
     /** Deducts the writer's time from a TTL that may stand for a deadline; null if nothing is left. */
@@ -57,9 +64,9 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         return left < 1 ? null : new EncodedEntry<>(encoded.value(), encoded.parts(), Duration.ofMillis(left));
     }
 
-    private void begin(LoadBlock block) {
+    private void begin(LoadBlock block, boolean needsRoom) {
         try {
-            block.begin(snapshot.renewals());
+            block.begin(snapshot.renewals(), needsRoom);
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             LOG.debug("cache \"{}\" could not delete the old value before writing to the origin", snapshot.name(), e);
@@ -88,21 +95,32 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
      * of its time, so that it ends soon after a process that died. Thread-safe.
      */
     private static final class LoadBlock {
+        private final CacheSnapshot<?> cache;
         private final CacheStore store;
         private final Duration lease;
         private final String writer = UUID.randomUUID().toString();
         private Future<?> renewal;
         private boolean ended;
 
-        LoadBlock(CacheStore store, Duration lease) {
+        /** Whether Redis had no memory for the value. Only the writer's thread uses it. */
+        private boolean refused;
+
+        LoadBlock(CacheSnapshot<?> cache, CacheStore store) {
+            this.cache = cache;
             this.store = store;
-            this.lease = lease;
+            this.lease = cache.lease();
         }
 
-        /** @param executor renews the lease, also if this call fails */
-        synchronized void begin(ScheduledExecutorService executor) {
+        /** @param executor renews the lease, also if this call fails, unless Redis has rejected it for lack of room */
+        synchronized void begin(ScheduledExecutorService executor, boolean needsRoom) {
             scheduleRenewal(executor);
-            store.blockLoads(writer, lease, false);
+            try {
+                store.blockLoads(writer, lease, false, needsRoom);
+            } catch (RedisUnavailableException e) {
+                refused = needsRoom && ValueWrite.isOutOfMemory(e);
+                ended = refused;
+                throw e;
+            }
         }
 
         private void scheduleRenewal(ScheduledExecutorService executor) {
@@ -121,7 +139,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             // First, so that nothing that is thrown below ends the renewals.
             scheduleRenewal(executor);
             try {
-                store.blockLoads(writer, lease, true);
+                store.blockLoads(writer, lease, true, false);
             } catch (RedisUnavailableException e) {
                 LOG.debug("Redis is unavailable while {} is being written", store.valueKey(), e);
             } catch (Throwable e) {
@@ -135,7 +153,12 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
             if (renewal != null) {
                 renewal.cancel(false);
             }
-            store.unblockLoads(writer, encoded);
+            if (encoded == null) {
+                store.unblockLoads(writer);
+            } else {
+                refused = new ValueWrite(cache, store, ValueWrite.Kind.WRITE_THROUGH, writer, encoded).run()
+                        == ValueWrite.Outcome.NO_MEMORY;
+            }
         }
     }
 }

@@ -18,6 +18,9 @@ import redis.clients.jedis.HostAndPort;
  * calls to the others. Nodes are named {@code host:port}. Thread-safe.
  */
 final class ClusterNodes {
+    private final StoreAllowance commonAllowance = new StoreAllowance();
+    private final Map<HostAndPort, StoreAllowance> allowances = new ConcurrentHashMap<>();
+
     private final Map<String, Breaker> breakers = new ConcurrentHashMap<>();
     /** The nodes that have failed a call since their last successful probe. */
     private final Map<String, Suspicion> suspects = new ConcurrentHashMap<>();
@@ -51,6 +54,7 @@ final class ClusterNodes {
         Set<String> names = current.stream().map(HostAndPort::toString).collect(Collectors.toSet());
         breakers.keySet().retainAll(names);
         suspects.keySet().retainAll(names);
+        allowances.keySet().retainAll(current);
         return names;
     }
 
@@ -62,6 +66,12 @@ final class ClusterNodes {
     HostAndPort owner(int slot) {
         HostAndPort[] bySlot = owners;
         return slot < bySlot.length ? bySlot[slot] : null;
+    }
+
+    /** Slots without a known owner share one allowance, as do all keys of a Redis with a single primary. */
+    StoreAllowance allowance(int slot) {
+        HostAndPort owner = owner(slot);
+        return owner == null ? commonAllowance : allowances.computeIfAbsent(owner, node -> new StoreAllowance());
     }
 
     /** Returns the owner of a slot, or null if there is none, or if it has failed a call and not recovered yet. */

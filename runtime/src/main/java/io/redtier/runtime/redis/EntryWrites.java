@@ -31,8 +31,12 @@ public final class EntryWrites {
      * Writes all entries in one round trip; not for a Redis Cluster. Plain commands cost the server half as much as a
      * script per entry. Leases of loads end before the values are written, so that an older load cannot overwrite them.
      * Leases of writers of the origin stay.
+     *
+     * @param calls of the script, which follow in the same round trip
+     * @return the replies to these calls
      */
-    public static void putAll(RedisConnection redis, List<Entry> entries) {
+    public static List<Object> putAll(
+            RedisConnection redis, List<Entry> entries, Script script, List<ScriptBatch.Call> calls) {
         List<CommandObject<?>> commands = new ArrayList<>(2 * entries.size() + 1);
         List<byte[]> leases = entries.stream()
                 .map(entry -> ScriptValues.bytes(entry.leaseKey()))
@@ -47,6 +51,8 @@ public final class EntryWrites {
                         COMMANDS.publish(ScriptValues.bytes(entry.channel()), ScriptValues.bytes(entry.message())));
             }
         }
-        redis.call(new BulkCall(commands)::executeOrThrow, Repeat.SAFE);
+        calls.forEach(call -> commands.add(new ScriptCall(script, call.keys(), call.args(), null)));
+        return redis.call(new BulkCall(commands)::executeOrThrow, Repeat.SAFE)
+                .subList(commands.size() - calls.size(), commands.size());
     }
 }

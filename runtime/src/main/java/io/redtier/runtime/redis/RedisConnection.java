@@ -132,6 +132,11 @@ public final class RedisConnection implements AutoCloseable {
         return hasSlots() ? HashSlots.of(key) : null;
     }
 
+    /** Returns what the caches of this instance may store on the primary of a key. */
+    public StoreAllowance allowance(String key) {
+        return nodes.allowance(clustered ? slot(key) : 0);
+    }
+
     /** The value of a String key, or null. */
     public byte[] get(String key) {
         byte[] name = ScriptValues.bytes(key);

@@ -157,6 +157,11 @@ final class CacheFill implements CacheInterceptor {
         return cacheRequest.cacheRule().policy().overBudget() != null;
     }
 
+    /** The response is still offered to Redis, which may have room again. */
+    private boolean isAtReserve() {
+        return cacheRequest.cacheRule().steps() instanceof PolicySteps<?> steps && steps.isAtReserve(cacheMatch.key());
+    }
+
     private Decision decision(int status, MultiMap headers) {
         return ResponseCachingPolicy.decide(
                 status,
@@ -206,8 +211,11 @@ final class CacheFill implements CacheInterceptor {
             bodyRecorder.drain();
             return Future.succeededFuture();
         }
-        String cacheStatus =
-                fillLease == null ? CacheStatus.forward(forwardReason) : CacheStatus.stored(forwardReason, status);
+        String cacheStatus = fillLease == null
+                ? CacheStatus.forward(forwardReason)
+                : isAtReserve()
+                        ? CacheStatus.forward(forwardReason, "no-memory")
+                        : CacheStatus.stored(forwardReason, status);
         if (status == 200
                 && Validators.isKnown(
                         request.headers(), headers.get("ETag"), headers.get("Last-Modified"), requestTime)) {

@@ -87,6 +87,9 @@ final class StringCommands {
     private Object setRange(List<String> args) {
         String before = keys.get(args.get(0), String.class);
         StringBuilder value = new StringBuilder(before == null ? "" : before);
+        if (args.get(2).isEmpty()) {
+            return (long) value.length();
+        }
         int from = Integer.parseInt(args.get(1));
         int to = from + args.get(2).length();
         // What was not there is filled with zeros.

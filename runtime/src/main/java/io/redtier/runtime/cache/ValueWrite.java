@@ -1,0 +1,164 @@
+package io.redtier.runtime.cache;
+
+import static io.redtier.runtime.redis.ScriptValues.bytes;
+
+import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.AsyncCalls;
+import io.redtier.runtime.redis.EntryWrites;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.redis.StoreAllowance;
+import io.redtier.runtime.redis.StoreAllowance.Action;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** One call that stores a value if Redis has room for it. Every cached value is written through this class. */
+final class ValueWrite {
+    /** What Redis needs for a key, a String or a part of a Hash, besides its bytes. */
+    private static final int OVERHEAD = 64;
+
+    private static final StoreAllowance.Ticket EXEMPT = new StoreAllowance.Ticket(Action.STORE, 0);
+
+    private final CacheSnapshot<?> cache;
+    private final CacheStore store;
+    private final Kind kind;
+    private final String owner;
+    private final EncodedEntry<?> encoded;
+    private final StoreAllowance allowance;
+    private final StoreAllowance.Ticket ticket;
+
+    enum Kind {
+        /** Also removes the previous value from all near caches. */
+        PUT,
+        LOAD,
+        /** A refusal keeps the previous value, which is still valid. */
+        REFRESH,
+        /** Ends the lease of a writer of the origin. */
+        WRITE_THROUGH
+    }
+
+    enum Outcome {
+        STORED,
+        LEASE_LOST,
+        NO_MEMORY
+    }
+
+    /** @param owner of the lease; empty to store regardless of leases */
+    ValueWrite(CacheSnapshot<?> cache, CacheStore store, Kind kind, String owner, EncodedEntry<?> encoded) {
+        this.cache = cache;
+        this.store = store;
+        this.kind = kind;
+        this.owner = owner;
+        this.encoded = encoded;
+        this.allowance =
+                isMarker() || cache.reservePercent() == 0 ? null : store.redis().allowance(store.valueKey());
+        this.ticket = allowance == null ? EXEMPT : allowance.take(size(), System.nanoTime());
+    }
+
+    /** Returns the write of a value that is known to be current. */
+    static ValueWrite put(CacheSnapshot<?> cache, String key, EncodedEntry<?> encoded) {
+        return new ValueWrite(cache, cache.store(key), Kind.PUT, "", encoded);
+    }
+
+    /** Returns whether a call has failed because Redis is at {@code maxmemory}. */
+    static boolean isOutOfMemory(RedisUnavailableException failure) {
+        return failure.getCause() != null
+                && String.valueOf(failure.getCause().getMessage()).contains("OOM command");
+    }
+
+    private boolean isMarker() {
+        return encoded.value().value() instanceof CacheSteps.Marker;
+    }
+
+    private long size() {
+        long size = OVERHEAD + store.valueKey().length();
+        for (byte[] part : encoded.parts()) {
+            size += OVERHEAD + part.length;
+        }
+        return size;
+    }
+
+    boolean checksReserve() {
+        return ticket.action() == Action.CHECK;
+    }
+
+    /** Returns this write as plain commands; null if it needs the script. */
+    EntryWrites.Entry plain() {
+        return kind == Kind.PUT
+                        && ticket.action() == Action.STORE
+                        && !store.hash()
+                        && !store.redis().hasSlots()
+                ? store.entry(encoded.parts().get(0), encoded.ttl())
+                : null;
+    }
+
+    ScriptBatch.Call call() {
+        List<byte[]> arguments = new ArrayList<>(5 + encoded.parts().size());
+        arguments.add(bytes(owner));
+        arguments.add(bytes(encoded.ttl().toMillis()));
+        arguments.add(bytes(kind == Kind.LOAD || kind == Kind.REFRESH ? "" : store.channel()));
+        arguments.add(bytes(store.message()));
+        arguments.add(bytes(rule()));
+        if (ticket.action() != Action.REFUSE) {
+            arguments.addAll(encoded.parts());
+        }
+        return new ScriptBatch.Call(store.keys(), arguments);
+    }
+
+    /** See {@code cache_room.lua}. */
+    private String rule() {
+        if (isMarker()) {
+            return "m";
+        }
+        if (cache.holdsOnlyCopy()) {
+            return "e";
+        }
+        String refusal = kind == Kind.REFRESH ? "k" : "d";
+        return switch (ticket.action()) {
+            case STORE -> refusal;
+            case CHECK -> refusal + cache.reservePercent();
+            case REFUSE -> refusal + "x";
+        };
+    }
+
+    private Script script() {
+        return kind == Kind.WRITE_THROUGH ? CacheStore.WRITTEN : CacheStore.STORE;
+    }
+
+    Outcome run() {
+        return outcome(store.eval(script(), call()));
+    }
+
+    CompletableFuture<Outcome> run(AsyncCalls calls) {
+        return store.eval(calls, script(), call()).thenApply(this::outcome);
+    }
+
+    /** Repeats a put that has not stored its value, and waits through a switchover. A refusal is not counted again. */
+    Outcome repeatPatiently() {
+        return read(store.redis().eval(script(), store.keys(), call().args(), Repeat.PATIENT));
+    }
+
+    /** Takes the reply to {@link #call}, and counts a refusal. */
+    Outcome outcome(Object reply) {
+        Outcome outcome = read(reply);
+        if (outcome == Outcome.NO_MEMORY) {
+            cache.meters().count(CacheMeters.Event.NO_MEMORY);
+        }
+        return outcome;
+    }
+
+    private Outcome read(Object reply) {
+        if (reply instanceof List<?> checked) {
+            allowance.checked(ticket, (Long) checked.get(1), System.nanoTime());
+            return read(checked.get(0));
+        }
+        return switch (Math.toIntExact((Long) reply)) {
+            case 0 -> Outcome.LEASE_LOST;
+            case 1 -> Outcome.STORED;
+            default -> Outcome.NO_MEMORY;
+        };
+    }
+}

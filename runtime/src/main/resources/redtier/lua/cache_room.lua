@@ -1,0 +1,76 @@
+-- Precedes the scripts that store a cached value. At maxmemory, Redis rejects only the first write of a script, and only if
+-- that command can need memory. cache_write must therefore come before every other write.
+-- KEYS 1 value, 2 lease
+-- ARGV 2 ttl in ms, 5 rule, 6 value, or 6, 7... fields and values of a Hash
+-- The rule begins with what a refusal does: "d" deletes the previous value, "k" keeps it, "e" keeps it and is an error, and "m"
+-- is as "e" for a marker, which invalidates other values. Then follows the reserve in percent if it is to be checked, or "x" if
+-- the caller knows that it is reached.
+
+local function info_number(info, name)
+  local _, last = string.find(info, '\n' .. name .. ':', 1, true)
+  return last and tonumber(string.match(info, '^%d+', last + 1)) or 0
+end
+
+-- Returns the memory that counts toward maxmemory, maxmemory or 0 if it is unknown, and whether the policy is noeviction.
+local function cache_memory()
+  local info = redis.pcall('INFO', 'memory')
+  if type(info) ~= 'string' then
+    return 0, 0, false
+  end
+  return info_number(info, 'used_memory') - info_number(info, 'mem_not_counted_for_evict'), info_number(info, 'maxmemory'),
+    string.find(info, '\nmaxmemory_policy:noeviction', 1, true)
+end
+
+-- Returns whether the value must be refused, and the caller's allowance: the bytes that it may store without another check,
+-- -1 if the reserve is reached, or -2 if there is no reserve. The allowances of all clients add up to half of the reserve.
+local function cache_room() -- luacheck: ignore 211
+  local check = string.sub(ARGV[5], 2)
+  if check == '' or check == 'x' then
+    return check == 'x'
+  end
+  local used, most, rejects = cache_memory()
+  if most == 0 or not rejects then
+    return false, -2
+  end
+  local reserve, size = most * tonumber(check) / 100, 0
+  for i = 6, #ARGV do
+    size = size + #ARGV[i]
+  end
+  -- The used memory includes the arguments of this call.
+  if used - size >= most - reserve then
+    return true, -1
+  end
+  local info = redis.pcall('INFO', 'clients')
+  local clients = math.max(16, type(info) == 'string' and info_number(info, 'connected_clients') or 0)
+  return used > most - reserve / 2, math.floor(reserve / 2 / clients)
+end
+
+-- A marker may replace another one on a full Redis. Requests choose the keys of markers, so new ones are bounded.
+local function marker_fits()
+  local used, most = cache_memory()
+  return redis.call('EXISTS', KEYS[1]) == 1 or used < 1.05 * most
+end
+
+-- Writes the value. Returns whether it is stored, and the error that the caller must get, if there is one.
+local function cache_write() -- luacheck: ignore 211
+  -- The empty SETRANGE changes nothing, but is rejected like any write that can need memory.
+  local reply = ARGV[7] and redis.pcall('SETRANGE', KEYS[2], 0, '') or redis.pcall('SET', KEYS[1], ARGV[6], 'PX', ARGV[2])
+  if type(reply) == 'table' and reply.err then
+    local full, rule = string.find(reply.err, 'OOM', 1, true), ARGV[5]
+    if not (full and rule == 'm' and marker_fits()) then
+      return false, (not full or rule == 'e' or rule == 'm') and reply
+    end
+  elseif not ARGV[7] then
+    return true
+  end
+  redis.call('DEL', KEYS[1])
+  if ARGV[7] then
+    for i = 6, #ARGV, 2 do
+      redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
+    end
+    redis.call('PEXPIRE', KEYS[1], ARGV[2])
+  else
+    redis.call('SET', KEYS[1], ARGV[6], 'PX', ARGV[2])
+  end
+  return true
+end
