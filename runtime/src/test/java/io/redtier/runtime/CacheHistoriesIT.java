@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.SlowLink;
 import io.redtier.testredis.Tier;
@@ -42,7 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(180)
 class CacheHistoriesIT {
-    private static final int KEYS = 3;
+    private static final int KEYS = 4;
+    private static final String PUT_KEY = "3";
     private static final int THREADS = 12;
     private static final int CALLS = Tier.isFull() ? 500 : 200;
 
@@ -118,6 +120,25 @@ class CacheHistoriesIT {
     @Test
     void noReadIsOlderThanACompletedChangeWithLargeValuesOnASlowLink() throws Exception {
         checkOnSlowLink("\"ttl\": \"1h\", \"strategy\": \"WriteThrough\"", CALLS / 8);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            full     | "ttl": "1h", "strategy": "WriteThrough"
+            full     | "ttl": "100ms", "strategy": "RefreshAhead", "refreshAhead": {"threshold": "50ms"}
+            full     | "ttl": "1h", "staleIfError": {"freshFor": "5ms", "retryAfter": "2ms"}
+            evicting | "ttl": "1h", "strategy": "WriteThrough"
+            evicting | "ttl": "1h", "tags": {}, "staleIfError": {"freshFor": "5ms", "retryAfter": "2ms"}
+            """)
+    void noReadIsOlderThanACompletedChangeWhileMemoryIsShort(String fault, String cache) throws Exception {
+        RedisServers.Server server = servers.primary();
+        try (MemoryFaults unused =
+                fault.equals("full") ? MemoryFaults.filling(server) : MemoryFaults.evicting(server)) {
+            check(server.address(), cache, 0, CALLS);
+            if (cache.contains("WriteThrough")) {
+                TagHistories.check(List.of(server), cache + ", \"tags\": {}", false);
+            }
+        }
     }
 
     private static void checkOnSlowLink(String cache, int calls) throws Exception {
@@ -255,7 +276,15 @@ class CacheHistoriesIT {
 
     private static void act(Cache<String> cache, String key, Thing thing, Queue<String> violations, AtomicLong hits) {
         int dice = ThreadLocalRandom.current().nextInt(20);
-        if (dice <= 3) {
+        if (dice <= 3 && key.equals(PUT_KEY)) {
+            // Plain puts are ordered only by their callers. A refused put also completes the change.
+            synchronized (thing) {
+                int place = thing.commit(Thing.newValue());
+                String value = thing.text(thing.current);
+                boolean unused = dice < 2 ? cache.put(key, value) : cache.putAll(Map.of(key, value));
+                thing.completed.set(place);
+            }
+        } else if (dice <= 3) {
             change(cache, key, thing, dice);
         } else {
             read(cache, key, thing, violations, hits, dice);

@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.runtime.testing.SlowWire;
 import io.redtier.sidecar.MissTraffic.Call;
 import io.redtier.sidecar.MissTraffic.Redis;
@@ -35,13 +36,23 @@ class CacheMissesIT {
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
     private static final Map<Redis, List<MissInstance>> INSTANCES = new EnumMap<>(Redis.class);
     private static SlowWire slowWire;
+    private static RedisServers.Server small;
 
     @BeforeAll
     static void start() throws IOException {
         RedisServers.Server up = SERVERS.primary();
         RedisServers.Server down = SERVERS.primary();
+        small = SERVERS.primary();
         slowWire = new SlowWire(up, 5);
-        Map.of(Redis.UP, up.address(), Redis.SLOW, slowWire.address(), Redis.DOWN, down.address())
+        Map.of(
+                        Redis.UP,
+                        up.address(),
+                        Redis.SLOW,
+                        slowWire.address(),
+                        Redis.DOWN,
+                        down.address(),
+                        Redis.FULL,
+                        small.address())
                 .forEach((redis, address) ->
                         INSTANCES.put(redis, List.of(new MissInstance(address, APP), new MissInstance(address, APP))));
         down.kill();
@@ -64,7 +75,25 @@ class CacheMissesIT {
     @ParameterizedTest
     @MethodSource("traffic")
     void aCacheIsNeverWorseThanNoCache(MissTraffic traffic) throws InterruptedException {
-        List<MissInstance> instances = INSTANCES.get(traffic.redis());
+        compare(traffic, INSTANCES.get(traffic.redis()));
+    }
+
+    static Stream<MissTraffic> trafficWithMemoryFaults() {
+        return traffic()
+                .filter(traffic -> traffic.family() != MissTraffic.Family.RESPONSES)
+                .map(traffic -> traffic.on(traffic.seed() % 2 == 0 ? Redis.FULL : Redis.EVICTING));
+    }
+
+    @ParameterizedTest
+    @MethodSource("trafficWithMemoryFaults")
+    void aCacheIsNeverWorseThanNoCacheWhileMemoryIsShort(MissTraffic traffic) throws InterruptedException {
+        try (MemoryFaults unused =
+                traffic.redis() == Redis.FULL ? MemoryFaults.filling(small) : MemoryFaults.evicting(small)) {
+            compare(traffic, INSTANCES.get(Redis.FULL));
+        }
+    }
+
+    private static void compare(MissTraffic traffic, List<MissInstance> instances) throws InterruptedException {
         List<Call> withoutCache = new MissRun(traffic, instances, THREADS, false).play(APP);
         List<Call> additional = new ArrayList<>(new MissRun(traffic, instances, THREADS, true).play(APP));
 

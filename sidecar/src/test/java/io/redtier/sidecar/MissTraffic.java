@@ -13,7 +13,9 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
     enum Redis {
         UP,
         SLOW,
-        DOWN
+        DOWN,
+        FULL,
+        EVICTING
     }
 
     enum Route {
@@ -161,6 +163,10 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
 
     private static <T> T pick(Random random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    MissTraffic on(Redis other) {
+        return new MissTraffic(seed, other, family, policy, rounds);
     }
 
     String cache() {
