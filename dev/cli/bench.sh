@@ -22,6 +22,7 @@ bench() {
     sample-app) shift && bench_sample_app "$@" ;;
     spring) shift && bench_spring "$@" ;;
     usage) shift && bench_runtime usage.SamplingBenchmark "$@" ;;
+    eviction) shift && bench_runtime usage.EvictionBenchmark "$@" ;;
     tls) shift && bench_runtime tls.TlsBenchmark "$@" ;;
     *) bench_runtime Bench "$@" ;;
   esac

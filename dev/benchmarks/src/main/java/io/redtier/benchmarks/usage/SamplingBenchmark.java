@@ -91,7 +91,7 @@ public final class SamplingBenchmark implements Callable<Integer> {
         return 100 * (cpuSeconds(admin) - before) / ((System.nanoTime() - start) / 1e9);
     }
 
-    private static double cpuSeconds(Jedis admin) {
+    static double cpuSeconds(Jedis admin) {
         return admin.info("cpu")
                 .lines()
                 .filter(line -> line.startsWith("used_cpu_sys:") || line.startsWith("used_cpu_user:"))
