@@ -93,10 +93,11 @@ class EvictionMockTest {
             declare("carts: " + BYPASS);
         });
 
-        assertKeeps("carts");
+        setEviction(true);
         world.eventually("the status explains", () -> assertThat(
                         String.valueOf(policy().get().getStatus().getUsage()))
                 .contains("Cache carts is not evicted", "Enforced"));
+        assertKeeps("carts");
         assertThat(protection("carts")).endsWith(" 0");
         redis.del(reports);
         world.eventually("the protection ends", () -> assertThat(redis.exists(key("carts")))

@@ -102,7 +102,10 @@ class EvictionIT {
                 "shop:products:{value-response}".getBytes(ISO_8859_1),
                 "\277fstatus\030\310".getBytes(ISO_8859_1),
                 new SetParams().px(HOUR));
-        assertThat(redis.keys("*{value*")).hasSize(9);
+        // Format 2 of Spring and Quarkus: an empty stamp, the form, the label's length, the label and the body.
+        String labeled = "\2" + "\0".repeat(20) + "\1\24" + "x".repeat(30);
+        redis.set("shop:products:{value-labeled}", labeled, new SetParams().px(HOUR));
+        assertThat(redis.keys("*{value*")).hasSize(10);
         redis.incr("shop:products:{data-counter}");
         redis.hincrBy("shop:products:{data-counters}", "a", 1);
         redis.setbit("shop:products:{data-bitmap}", 7, true);
