@@ -23,16 +23,20 @@ final class FullNodes {
     /**
      * The limits that a node has reached. Immutable.
      *
-     * @param memory whether it refuses what needs some
      * @param clients whether it refuses more of them
      */
-    record Full(boolean memory, boolean clients) {
+    record Full(MemoryShortage shortage, boolean clients) {
 
-        static final Full NOT = new Full(false, false);
+        static final Full NOT = new Full(MemoryShortage.NONE, false);
+
+        /** Returns whether the Redis node rejects writes that need memory. */
+        boolean memory() {
+            return shortage.active();
+        }
 
         /** The same after it has said something new. */
         Full after(Info info) {
-            return new Full(info.isFull(memory), info.hasAllClients(clients));
+            return new Full(shortage.after(info), info.hasAllClients(clients));
         }
     }
 

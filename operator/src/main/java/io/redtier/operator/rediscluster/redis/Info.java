@@ -69,17 +69,6 @@ public record Info(InfoReply reply) {
         return maxClients() > 0 && (before ? 20 * connected > 19 * maxClients() : connected >= maxClients());
     }
 
-    /**
-     * Whether it refuses what needs memory, for it may not evict anything. At the limit that changes with every key, so
-     * it lasts until some of it is free.
-     *
-     * @param before whether it was so when it was last asked
-     */
-    boolean isFull(boolean before) {
-        NodeMemory memory = memory();
-        return reply.isPrimary() && text("maxmemory_policy").equals("noeviction") && memory.isUsedUp(before);
-    }
-
     long maxClients() {
         return number("maxclients");
     }

@@ -68,6 +68,28 @@ class NodeIssuesTest {
     }
 
     @Test
+    void aVolatilePolicyIsFullOnlyWithoutKeysToEvict() {
+        String above = WELL + "maxmemory:99\r\nmaxmemory_policy:volatile-lru\r\ndb0:keys=5,expires=0\r\n";
+        assertThat(reason(above, "PONG")).isEqualTo("MemoryFull");
+        assertThat(reason(above + "db3:keys=1,expires=1\r\n", "PONG")).isEmpty();
+        assertThat(reason(above + "lazyfree_pending_objects:1\r\n", "PONG")).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStaysNearItsLimitRecoversAMinuteAfterTheLastRejectedWrite() {
+        for (String policy : List.of("noeviction", "volatile-lru")) {
+            Full full = Full.NOT.after(using(policy, 1001, 100, 1)).after(using(policy, 980, 150, 2));
+            assertThat(full.after(using(policy, 980, 209, 2)).memory()).isTrue();
+            assertThat(full.after(using(policy, 980, 210, 2)).memory()).isFalse();
+            assertThat(full.after(using(policy, 980, 210, 3)).memory()).isTrue();
+            assertThat(full.after(using(policy, 980, 5, 0)).memory())
+                    .as("restarted")
+                    .isFalse();
+            assertThat(full.after(using("allkeys-lru", 1001, 151, 2)).memory()).isFalse();
+        }
+    }
+
+    @Test
     void aNodeWithoutRoomForClientsHasNoneUntilATwentiethIsFree() {
         Full before = Full.NOT.after(clients(99));
         assertThat(before.clients()).isFalse();
@@ -82,7 +104,12 @@ class NodeIssuesTest {
     }
 
     private static Info using(long bytes) {
-        return Info.parse("role:master\r\nmaxmemory:1000\r\nmaxmemory_policy:noeviction\r\nused_memory:" + bytes);
+        return using("noeviction", bytes, 0, 0);
+    }
+
+    private static Info using(String policy, long bytes, long uptime, long rejected) {
+        return Info.parse("role:master\r\nmaxmemory:1000\r\nmaxmemory_policy:" + policy + "\r\nused_memory:" + bytes
+                + "\r\nuptime_in_seconds:" + uptime + "\r\nerrorstat_OOM:count=" + rejected);
     }
 
     private static String reason(String info, String ping) {
