@@ -101,7 +101,7 @@ class EnforcedMockTest {
                 document.generation(),
                 document.revision(),
                 null,
-                Map.of("products", new CacheCounts(0, 50, 10, 0, 0, Map.of(), 4, 15, 25)),
+                Map.of("products", new CacheCounts(0, 50, 10, 0, 0, Map.of(), 4, 15, 25, 0, 7)),
                 Map.of(),
                 Set.of(),
                 List.of(),
@@ -127,6 +127,7 @@ class EnforcedMockTest {
                 .get(0);
         assertThat(List.of(cache.getLoadsInFlight(), cache.getSharedLoads(), cache.getRejectedLoads()))
                 .containsExactly(4L, 15L, 25L);
+        assertThat(cache.getSkippedValues()).isEqualTo(7);
         world.eventually("the alert has its metric", () -> assertThat(world.metrics()
                         .find("redtier.policy.cache.rejected.loads")
                         .tag("namespace", namespace)

@@ -28,7 +28,9 @@ public record Top(
             Long keys,
             Long keysWithoutTtl,
             Long operationsPerMinute,
-            Long hitRatePercent) {}
+            Long hitRatePercent,
+            Long evictedPerMinute,
+            Long skippedPerMinute) {}
 
     /** One of the biggest keys of a policy. */
     public record BigKey(String key, long memoryBytes, String namespace, String policy) {}

@@ -112,7 +112,9 @@ public final class TopReader {
                 number(part, "keys"),
                 number(part, "keysWithoutTtl"),
                 operations,
-                number(cache, "hitRatePercent")));
+                number(cache, "hitRatePercent"),
+                number(part, "evictedValues"),
+                number(cache, "skippedValues")));
     }
 
     private static String redisOf(JsonNode policy, JsonNode entry) {

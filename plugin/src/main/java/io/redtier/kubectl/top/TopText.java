@@ -32,7 +32,9 @@ public final class TopText {
                         "KEYS",
                         "NO TTL",
                         "OPS/MIN",
-                        "HIT RATE"),
+                        "HIT RATE",
+                        "EVICTED/MIN",
+                        "SKIPPED/MIN"),
                 table(
                         style,
                         top.biggestKeys(),
@@ -74,7 +76,9 @@ public final class TopText {
                 count(owner.keys()),
                 count(owner.keysWithoutTtl()),
                 count(owner.operationsPerMinute()),
-                owner.hitRatePercent() == null ? UNKNOWN : owner.hitRatePercent() + "%");
+                owner.hitRatePercent() == null ? UNKNOWN : owner.hitRatePercent() + "%",
+                count(owner.evictedPerMinute()),
+                count(owner.skippedPerMinute()));
     }
 
     private static List<String> share(Top.Share share) {

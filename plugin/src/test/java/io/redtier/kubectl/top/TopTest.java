@@ -19,12 +19,12 @@ class TopTest {
             spec: {clusterRef: {namespace: platform, name: shared}, caches: {idle: {clusterRef: {kind: ExternalRedis, name: far}}}}
             status:
               caches:
-              - {name: banners, reads: 8400, hitRatePercent: 12, hotKeys: [{key: "hot\\e[2J", reads: 980}]}
+              - {name: banners, reads: 8400, skippedValues: 70, hitRatePercent: 12, hotKeys: [{key: "hot\\e[2J", reads: 980}]}
               - {name: idle, reads: 3, hitRatePercent: 0}
               usage:
               - cluster: platform/shared
                 parts:
-                - {kind: Cache, name: banners, memoryBytes: 5767168, keys: 120, keysWithoutTtl: 0}
+                - {kind: Cache, name: banners, memoryBytes: 5767168, keys: 120, evictedValues: 6100, keysWithoutTtl: 0}
                 - {kind: Other, memoryBytes: 90, keys: 1, keysWithoutTtl: 1}
                 biggestKeys: [{key: 'ads:banners:{\\xff}', memoryBytes: 2048}]
                 advice: [ADVICE]
@@ -57,11 +57,11 @@ class TopTest {
         assertThat(String.join("\n", TopText.lines(read(any -> true).result(Order.memory, 20), new Style(false)))
                         .replaceAll("  +", " | "))
                 .isEqualTo("""
-                        NAMESPACE | POLICY | OWNER | REDIS | MEMORY | KEYS | NO TTL | OPS/MIN | HIT RATE
-                        ads | web | Cache banners | platform/shared | 5.5Mi | 120 | 0 | 8400 | 12%
-                        ads | logins | Limit per-ip | platform/shared | 1.0Ki | 9 | 0 | 10000 | -
-                        ads | web | Other | platform/shared | 90 | 1 | 1 | - | -
-                        ads | web | Cache idle | ads/externalredis.far | - | - | - | 3 | 0%
+                        NAMESPACE | POLICY | OWNER | REDIS | MEMORY | KEYS | NO TTL | OPS/MIN | HIT RATE | EVICTED/MIN | SKIPPED/MIN
+                        ads | web | Cache banners | platform/shared | 5.5Mi | 120 | 0 | 8400 | 12% | 6100 | 70
+                        ads | logins | Limit per-ip | platform/shared | 1.0Ki | 9 | 0 | 10000 | - | - | -
+                        ads | web | Other | platform/shared | 90 | 1 | 1 | - | - | - | -
+                        ads | web | Cache idle | ads/externalredis.far | - | - | - | 3 | 0% | - | -
 
                         BIGGEST KEY | MEMORY | POLICY
                         ads:banners:{\\xff} | 2.0Ki | ads/web

@@ -209,6 +209,7 @@ public record InstanceReport(
      * @param sharedLoads reads that got the outcome of another caller's load without Redis
      * @param rejectedLoads reads that the {@link LoadLimit} kept from loading
      * @param staleReads hits that got a stale value
+     * @param skippedValues values that were not stored, for lack of memory or because of a budget
      */
     public record CacheCounts(
             long hits,
@@ -220,10 +221,37 @@ public record InstanceReport(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadsInFlight,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sharedLoads,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long rejectedLoads,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long staleReads) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long staleReads,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long skippedValues) {
 
         public CacheCounts {
             hotKeys = hotKeys == null ? Map.of() : Map.copyOf(hotKeys);
+        }
+
+        /** Creates counts without skipped values. */
+        public CacheCounts(
+                long hits,
+                long misses,
+                long loads,
+                long stampedesAverted,
+                long withheld,
+                Map<String, Long> hotKeys,
+                long loadsInFlight,
+                long sharedLoads,
+                long rejectedLoads,
+                long staleReads) {
+            this(
+                    hits,
+                    misses,
+                    loads,
+                    stampedesAverted,
+                    withheld,
+                    hotKeys,
+                    loadsInFlight,
+                    sharedLoads,
+                    rejectedLoads,
+                    staleReads,
+                    0);
         }
 
         /** Creates counts without stale reads. */
@@ -280,7 +308,8 @@ public record InstanceReport(
                     loadsInFlight + other.loadsInFlight,
                     sharedLoads + other.sharedLoads,
                     rejectedLoads + other.rejectedLoads,
-                    staleReads + other.staleReads);
+                    staleReads + other.staleReads,
+                    skippedValues + other.skippedValues);
         }
     }
 

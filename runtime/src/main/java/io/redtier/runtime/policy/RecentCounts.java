@@ -25,6 +25,7 @@ public final class RecentCounts {
 
     private static final Set<String> HITS = Set.of("hit", "negative_hit", "near_hit", "stale");
     private static final Set<String> MISSES = Set.of("load", "bulk_miss", "bypass", "shared", "rejected");
+    private static final Set<String> SKIPPED = Set.of("no_memory", "over_budget");
 
     private final MeterRegistry registry;
     private final LongSupplier nanoTime;
@@ -78,7 +79,8 @@ public final class RecentCounts {
                             0,
                             result.equals("shared") ? gain : 0,
                             result.equals("rejected") ? gain : 0,
-                            result.equals("stale") ? gain : 0),
+                            result.equals("stale") ? gain : 0,
+                            SKIPPED.contains(result) ? gain : 0),
                     CacheCounts::plus);
         });
         // Loads of a refresh follow no miss; a refresh under way is not counted yet.
@@ -92,7 +94,8 @@ public final class RecentCounts {
                 loadsInFlight(name),
                 counts.sharedLoads(),
                 counts.rejectedLoads(),
-                counts.staleReads()));
+                counts.staleReads(),
+                counts.skippedValues()));
         return caches;
     }
 

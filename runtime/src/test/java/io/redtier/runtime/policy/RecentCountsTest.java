@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
 import java.time.Duration;
@@ -20,6 +21,20 @@ class RecentCountsTest {
     void staleReadsAlsoCountAsHits() {
         count("redtier.cache.calls", "cache", "products", "stale", 3);
         assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), 0, 0, 0, 3));
+    }
+
+    @Test
+    void reportsSkippedValuesOnlyIfThereAreAny() {
+        count("redtier.cache.calls", "cache", "products", "load", 5);
+        assertThat(report()).doesNotContain("skippedValues");
+
+        count("redtier.cache.calls", "cache", "products", "no_memory", 3);
+        count("redtier.cache.calls", "cache", "products", "over_budget", 1);
+        assertThat(report()).contains("\"misses\":5", "\"skippedValues\":4");
+    }
+
+    private String report() {
+        return new InstanceReport("a", 1, "r", null, counts.caches(), Map.of()).write();
     }
 
     @Test

@@ -142,6 +142,7 @@ final class RecentActivity {
         status.setSharedLoads(rounded(counts.sharedLoads()));
         status.setRejectedLoads(rounded(counts.rejectedLoads()));
         status.setStaleReads(counts.staleReads() == 0 ? null : Long.valueOf(rounded(counts.staleReads())));
+        status.setSkippedValues(counts.skippedValues() == 0 ? null : Long.valueOf(rounded(counts.skippedValues())));
         if (topKeys && !counts.hotKeys().isEmpty()) {
             status.setHotKeys(counts.hotKeys().entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
@@ -175,6 +176,7 @@ final class RecentActivity {
                             bare.setSharedLoads(cache.getSharedLoads());
                             bare.setRejectedLoads(cache.getRejectedLoads());
                             bare.setStaleReads(cache.getStaleReads());
+                            bare.setSkippedValues(cache.getSkippedValues());
                             bare.setLastReported(cache.getLastReported());
                             return bare;
                         })
