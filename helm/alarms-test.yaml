@@ -81,6 +81,71 @@ tests:
           - {labels: '{alertname="RedisMemoryHigh", namespace="bad", rediscluster="shop"}', value: 1}
           - {labels: '{alertname="RedisSlowCommands", namespace="bad", rediscluster="shop"}', value: 1}
 
+  - name: a full and healthy Redis
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x30'}
+      - {series: 'redis_instance_info{namespace="lru", rediscluster="shop", pod="shop-0", maxmemory_policy="allkeys-lru"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="lru", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_memory_max_bytes{namespace="lru", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_errors_total{namespace="lru", rediscluster="shop", pod="shop-0", err="OOM"}', values: '7x30'}
+      - {series: 'redis_evicted_keys_total{namespace="lru", rediscluster="shop", pod="shop-0"}', values: '0+1000x30'}
+      - {series: 'redis_keyspace_hits_total{namespace="lru", rediscluster="shop", pod="shop-0"}', values: '0+9000x30'}
+      - {series: 'redis_keyspace_misses_total{namespace="lru", rediscluster="shop", pod="shop-0"}', values: '0+1000x30'}
+      - {series: 'redis_instance_info{namespace="volatile", rediscluster="shop", pod="shop-0", maxmemory_policy="volatile-lru"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="volatile", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_memory_max_bytes{namespace="volatile", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_db_keys{namespace="volatile", rediscluster="shop", pod="shop-0", db="db0"}', values: '90000x30'}
+      - {series: 'redis_db_keys_expiring{namespace="volatile", rediscluster="shop", pod="shop-0", db="db0"}', values: '500x30'}
+      - {series: 'redis_instance_info{namespace="reserve", rediscluster="shop", pod="shop-0", maxmemory_policy="noeviction"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="reserve", rediscluster="shop", pod="shop-0"}', values: '97x30'}
+      - {series: 'redis_memory_max_bytes{namespace="reserve", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_mem_not_counted_for_eviction_bytes{namespace="reserve", rediscluster="shop", pod="shop-0"}', values: '6x30'}
+      - {series: 'redtier_rediscluster_memory_reserve_percent{namespace="reserve", name="shop"}', values: '10x30'}
+      - {series: 'redis_instance_info{namespace="small-reserve", rediscluster="shop", pod="shop-0", maxmemory_policy="noeviction"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="small-reserve", rediscluster="shop", pod="shop-0"}', values: '98.5x30'}
+      - {series: 'redis_memory_max_bytes{namespace="small-reserve", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_mem_not_counted_for_eviction_bytes{namespace="small-reserve", rediscluster="shop", pod="shop-0"}', values: '0x30'}
+      - {series: 'redtier_rediscluster_memory_reserve_percent{namespace="small-reserve", name="shop"}', values: '2x30'}
+      - {series: 'redis_instance_info{namespace="operator-down", rediscluster="shop", pod="shop-0", maxmemory_policy="noeviction"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="operator-down", rediscluster="shop", pod="shop-0"}', values: '91x30'}
+      - {series: 'redis_memory_max_bytes{namespace="operator-down", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_mem_not_counted_for_eviction_bytes{namespace="operator-down", rediscluster="shop", pod="shop-0"}', values: '0x30'}
+      - {series: 'redtier_rediscluster_memory_reserve_percent{namespace="operator-down", name="shop"}', values: '10x3 stale'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, namespace) (ALERTS)', eval_time: 30m, exp_samples: []}
+
+  - name: writes fail for lack of memory, or are about to
+    interval: 1m
+    input_series:
+      - {series: 'redis_instance_info{namespace="reserve-used", rediscluster="shop", pod="shop-0", maxmemory_policy="noeviction"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="reserve-used", rediscluster="shop", pod="shop-0"}', values: '96x30'}
+      - {series: 'redis_memory_max_bytes{namespace="reserve-used", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_mem_not_counted_for_eviction_bytes{namespace="reserve-used", rediscluster="shop", pod="shop-0"}', values: '0x30'}
+      - {series: 'redtier_rediscluster_memory_reserve_percent{namespace="reserve-used", name="shop"}', values: '10x30'}
+      - {series: 'redis_instance_info{namespace="no-reserve", rediscluster="shop", pod="shop-0", maxmemory_policy="noeviction"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="no-reserve", rediscluster="shop", pod="shop-0"}', values: '91x30'}
+      - {series: 'redis_memory_max_bytes{namespace="no-reserve", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_mem_not_counted_for_eviction_bytes{namespace="no-reserve", rediscluster="shop", pod="shop-0"}', values: '0x30'}
+      - {series: 'redtier_rediscluster_memory_reserve_percent{namespace="no-reserve", name="shop"}', values: '0x30'}
+      - {series: 'redis_instance_info{namespace="little-to-evict", rediscluster="shop", pod="shop-0", maxmemory_policy="volatile-lru"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="little-to-evict", rediscluster="shop", pod="shop-0"}', values: '91x30'}
+      - {series: 'redis_memory_max_bytes{namespace="little-to-evict", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_db_keys{namespace="little-to-evict", rediscluster="shop", pod="shop-0", db="db0"}', values: '90000x30'}
+      - {series: 'redis_db_keys_expiring{namespace="little-to-evict", rediscluster="shop", pod="shop-0", db="db0"}', values: '3x30'}
+      - {series: 'redis_instance_info{namespace="rejecting", rediscluster="shop", pod="shop-0", maxmemory_policy="allkeys-lru"}', values: '1x30'}
+      - {series: 'redis_memory_used_bytes{namespace="rejecting", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_memory_max_bytes{namespace="rejecting", rediscluster="shop", pod="shop-0"}', values: '100x30'}
+      - {series: 'redis_errors_total{namespace="rejecting", rediscluster="shop", pod="shop-0", err="OOM"}', values: '0+1x30'}
+    promql_expr_test:
+      - expr: count by (namespace) (ALERTS{alertname="RedisMemoryHigh", alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{namespace="reserve-used"}', value: 1}
+          - {labels: '{namespace="no-reserve"}', value: 1}
+          - {labels: '{namespace="little-to-evict"}', value: 1}
+          - {labels: '{namespace="rejecting"}', value: 1}
+
   - name: exporters that do not belong to Redtier
     interval: 1m
     input_series:

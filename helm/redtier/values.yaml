@@ -163,6 +163,7 @@ alarms:
     # CPU usage as a percentage of one core, memory usage as a percentage of maxMemory, and the percentage of key
     # lookups that are hits.
     cpuPercent: 75
+    # RedisMemoryHigh ignores a full Redis that is healthy; see its runbook.
     memoryPercent: 90
     hitRatePercent: 80
     # The following thresholds apply to each Redis node.

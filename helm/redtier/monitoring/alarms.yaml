@@ -24,14 +24,33 @@ groups:
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of the single CPU core that runs its commands.
           runbook_url: docs/runbooks.md#rediscpuhigh
       - alert: RedisMemoryHigh
+        # A full Redis is healthy while it rejects no writes, and either has keys to evict or half of its reserve left.
+        # The last known reserve applies while the operator is down. A threshold below 90 asks for an earlier warning,
+        # and ignores the reserve.
         expr: |
           100 * redis_memory_used_bytes{rediscluster!=""} / (redis_memory_max_bytes{rediscluster!=""} > 0)
             > 90 # memoryPercent
+          unless on (namespace, rediscluster, pod) (
+            (
+              redis_instance_info{rediscluster!="", maxmemory_policy=~"allkeys-.+"}
+              or redis_instance_info{rediscluster!="", maxmemory_policy=~"volatile-.+"}
+                and on (namespace, rediscluster, pod) sum without (db) (redis_db_keys_expiring{rediscluster!=""})
+                  > clamp_max(sum without (db) (redis_db_keys{rediscluster!=""}) / 10, 100)
+              or 100 * (redis_memory_used_bytes{rediscluster!=""} - redis_mem_not_counted_for_eviction_bytes{rediscluster!=""}) / redis_memory_max_bytes{rediscluster!=""}
+                <= on (namespace, rediscluster) group_left () 100 - 0.5 * (label_replace(
+                  max by (namespace, name) (redtier_rediscluster_memory_reserve_percent)
+                    or max by (namespace, name) (last_over_time(redtier_rediscluster_memory_reserve_percent[1d])),
+                  "rediscluster", "$1", "name", "(.+)"
+                ) > 0)
+                and on () vector(90)
+                  <= 90 # memoryPercent
+            ) unless on (namespace, rediscluster, pod) increase(redis_errors_total{rediscluster!="", err="OOM"}[5m]) > 0
+          )
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: Redis memory is nearly full
-          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of its maxMemory.
+          description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} uses {{ $value | printf "%.0f" }} % of its maxMemory, and rejects writes when it is full.
           runbook_url: docs/runbooks.md#redismemoryhigh
       - alert: RedisHitRateLow
         # Ignores low traffic, because queues and reports alone read 20 keys per second that often do not exist. A new
@@ -76,9 +95,14 @@ groups:
           description: Pod {{ $labels.pod }} of RedisCluster {{ $labels.namespace }}/{{ $labels.rediscluster }} adds {{ $value | printf "%.0f" }} commands per minute to its slow log.
           runbook_url: docs/runbooks.md#redisslowcommands
       - alert: RedisEvictions
+        # A full cache always evicts, which does no harm while its hit rate is high.
         expr: |
           rate(redis_evicted_keys_total{rediscluster!=""}[5m])
             > 1 # evictionsPerSecond
+          unless on (namespace, rediscluster)
+            100 * sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total{rediscluster!=""}[15m]))
+              / sum by (namespace, rediscluster) (rate(redis_keyspace_hits_total{rediscluster!=""}[15m]) + rate(redis_keyspace_misses_total{rediscluster!=""}[15m]))
+              >= 80 # hitRatePercent
         for: 15m
         labels: {severity: info}
         annotations:

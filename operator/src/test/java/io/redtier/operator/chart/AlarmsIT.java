@@ -73,7 +73,8 @@ class AlarmsIT {
                     });
             cluster.awaitAlarms("busy", "RedisForkSlow", "RedisHitRateLow", "RedisSlowCommands", "RedisCpuHigh");
             cluster.redis("busy", "EVAL \"for i = 1, 60000 do redis.call('SET', i, string.rep('x', 1000)) end\" 0");
-            cluster.awaitAlarms("busy", "RedisMemoryHigh", "RedisEvictions");
+            cluster.awaitAlarms("busy", "RedisEvictions");
+            assertThat(cluster.firing("busy")).doesNotContain("RedisMemoryHigh");
 
             String ip = cluster.kubernetes()
                     .client()
@@ -99,6 +100,49 @@ class AlarmsIT {
             cluster.kubernetes().faults().freeze("busy", "shop-0");
             cluster.awaitAlarms("busy", "RedisDown", "RedisNotWritable");
         }
+    }
+
+    @Test
+    void memoryAlertFiresOnceHalfOfTheReserveIsUsed() {
+        try (ClusterUnderTest shop = new ClusterUnderTest(
+                cluster.kubernetes(), "reserve", SMALL + "memory: {maxMemory: 64Mi, policy: noeviction}\n")) {
+            shop.awaitHealthy();
+            cluster.awaitFigure("redtier_rediscluster_memory_reserve_percent{namespace=\"reserve\"} == 10");
+            fill("reserve", 92, "");
+            assertNoMemoryAlert("reserve");
+
+            fill("reserve", 98, "");
+            cluster.awaitAlarms("reserve", "RedisMemoryHigh");
+        }
+    }
+
+    @Test
+    void memoryAlertFiresOnceAVolatilePolicyHasNothingToEvict() {
+        try (ClusterUnderTest shop = new ClusterUnderTest(
+                cluster.kubernetes(), "volatile", SMALL + "memory: {maxMemory: 64Mi, policy: volatile-lru}\n")) {
+            shop.awaitHealthy();
+            fill("volatile", 105, ", 'EX', 3600");
+            assertNoMemoryAlert("volatile");
+
+            cluster.redis("volatile", "SETRANGE permanent 70000000 x");
+            cluster.awaitAlarms("volatile", "RedisMemoryHigh", "RedisNotWritable");
+        }
+    }
+
+    /** Adds keys until Redis uses the given percentage of 64Mi. */
+    private static void fill(String namespace, int percent, String options) {
+        cluster.redis(
+                namespace,
+                "EVAL \"while tonumber(redis.call('INFO', 'memory'):match('used_memory:(%d+)')) < "
+                        + (64L << 20) * percent / 100
+                        + " do redis.call('SET', redis.call('INCR', 'n'), string.rep('x', 50000)" + options
+                        + ") end\" 0");
+    }
+
+    private static void assertNoMemoryAlert(String namespace) {
+        cluster.awaitFigure("min_over_time(redis_memory_used_bytes{namespace=\"" + namespace
+                + "\"}[10s]) / redis_memory_max_bytes offset 10s > 0.9");
+        assertThat(cluster.firing(namespace)).doesNotContain("RedisMemoryHigh", "RedisNotWritable");
     }
 
     @Test

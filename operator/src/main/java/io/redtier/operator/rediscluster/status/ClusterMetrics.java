@@ -5,6 +5,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.redtier.crds.MemoryReserve;
+import io.redtier.crds.rediscluster.EvictionPolicy;
+import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -33,6 +36,7 @@ public class ClusterMetrics {
             AtomicLong certificateEnd,
             AtomicLong lastBackup,
             AtomicInteger backupUnhealthy,
+            AtomicInteger reservePercent,
             List<Gauge> gauges) {}
 
     /**
@@ -44,6 +48,7 @@ public class ClusterMetrics {
         Figures of = figures.computeIfAbsent(ResourceID.fromResource(cluster), id -> register(cluster));
         of.ready().set(serves ? 1 : 0);
         of.readyReplicas().set(readyReplicas);
+        of.reservePercent().set(reservePercent(cluster));
         of.certificateEnd().set(certificateEnd.map(Instant::getEpochSecond).orElse(0L));
     }
 
@@ -83,12 +88,14 @@ public class ClusterMetrics {
         AtomicLong certificateEnd = new AtomicLong();
         AtomicLong lastBackup = new AtomicLong();
         AtomicInteger backupUnhealthy = new AtomicInteger();
+        AtomicInteger reservePercent = new AtomicInteger(reservePercent(cluster));
         return new Figures(
                 ready,
                 replicas,
                 certificateEnd,
                 lastBackup,
                 backupUnhealthy,
+                reservePercent,
                 List.of(
                         Gauge.builder("redtier.rediscluster.ready", ready, AtomicInteger::get)
                                 .description("1 if clients can write or the RedisCluster follows a source, otherwise 0")
@@ -112,7 +119,17 @@ public class ClusterMetrics {
                                 .description("1 if spec.backup schedules backups and the last backup that was due"
                                         + " is missing, otherwise 0")
                                 .tags(tags(cluster))
+                                .register(registry),
+                        Gauge.builder("redtier.rediscluster.memory.reserve.percent", reservePercent, AtomicInteger::get)
+                                .description(
+                                        "Percentage of maxmemory that caches leave free; 0 unless the policy is noeviction")
+                                .tags(tags(cluster))
                                 .register(registry)));
+    }
+
+    private static int reservePercent(RedisCluster cluster) {
+        MemorySpec memory = cluster.getSpec().getMemory();
+        return memory.getPolicy() == EvictionPolicy.NOEVICTION ? MemoryReserve.percent(memory.getReservePercent()) : 0;
     }
 
     static Tags tags(RedisCluster cluster) {

@@ -6,8 +6,11 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
+import io.redtier.crds.rediscluster.EvictionPolicy;
+import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.MetricsTable;
@@ -40,8 +43,25 @@ class ClusterMetricsTest {
 
         metrics.remove(shop);
 
-        assertThat(registry.getMeters()).hasSize(5).allMatch(meter -> "other"
+        assertThat(registry.getMeters()).hasSize(6).allMatch(meter -> "other"
                 .equals(meter.getId().getTag("name")));
+    }
+
+    @Test
+    void theReserveFollowsTheSpec() {
+        assertThat(reserve(EvictionPolicy.NOEVICTION, null)).isEqualTo(10);
+        assertThat(reserve(EvictionPolicy.NOEVICTION, 2)).isEqualTo(2);
+        assertThat(reserve(EvictionPolicy.VOLATILE_LRU, 2)).isZero();
+    }
+
+    private double reserve(EvictionPolicy policy, Integer percent) {
+        RedisCluster shop = cluster("shop");
+        shop.getSpec().getMemory().setPolicy(policy);
+        shop.getSpec().getMemory().setReservePercent(percent);
+        metrics.update(shop, true, 2, Optional.empty());
+        return registry.get("redtier.rediscluster.memory.reserve.percent")
+                .gauge()
+                .value();
     }
 
     @Test
@@ -78,6 +98,8 @@ class ClusterMetricsTest {
         cluster.getMetadata().setNamespace("shop");
         cluster.getMetadata().setName(name);
         cluster.getMetadata().setUid(name + "-uid");
+        cluster.setSpec(new RedisClusterSpec());
+        cluster.getSpec().setMemory(new MemorySpec());
         return cluster;
     }
 }
