@@ -11,7 +11,8 @@ spec:
   replicas: 2
   memory:
     maxMemory: 64Mi
-    policy: noeviction   # required by the payment lock below, which must not be evicted while it is held
+    policy: noeviction        # required by the payment lock below, which must not be evicted while it is held
+    evictCachedValues: true   # when memory runs low, the operator deletes the least recently used products
 ---
 apiVersion: redtier.io/v1
 kind: CachePolicy

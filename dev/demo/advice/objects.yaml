@@ -4,7 +4,7 @@ metadata: {name: shop, namespace: shop}
 spec:
   mode: Standalone
   version: "7.0"
-  memory: {maxMemory: 64Mi, policy: noeviction}
+  memory: {maxMemory: 64Mi, policy: noeviction, evictCachedValues: true}
 ---
 apiVersion: redtier.io/v1
 kind: CachePolicy

@@ -6,7 +6,7 @@ metadata: {name: limits, namespace: shop}
 spec:
   mode: Standalone
   version: "7.0"
-  memory: {maxMemory: 64Mi, policy: noeviction}
+  memory: {maxMemory: 64Mi, policy: noeviction, evictCachedValues: true}
   tls: {enabled: true}
 ---
 apiVersion: v1

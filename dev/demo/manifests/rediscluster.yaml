@@ -11,9 +11,10 @@ spec:
   replicas: 2
   memory:
     maxMemory: 64Mi
-    # Payments take a lock, and a lock that is evicted protects nothing. With a large cache, give the locks a
-    # RedisCluster of their own (`clusterRef` of the lock) and let this one evict with allkeys-lru.
+    # Payments take a lock, and a lock that is evicted protects nothing.
     policy: noeviction
+    # When memory runs low, the operator deletes the least recently used cached values, and nothing else.
+    evictCachedValues: true
   # Jobs in queues, such as mails to be sent, outlive every restart.
   persistence: {mode: AppendOnly, size: 1Gi, reclaimPolicy: Delete}
   resources:

@@ -85,7 +85,8 @@ public final class ManifestCheck {
                     findings);
             findings.addAll(SidecarCheck.of(objects));
         }
-        findings.removeIf(finding -> finding.severity() == Finding.Severity.unchecked);
+        findings.removeIf(finding ->
+                finding.severity() == Finding.Severity.unchecked || finding.severity() == Finding.Severity.note);
         return findings;
     }
 

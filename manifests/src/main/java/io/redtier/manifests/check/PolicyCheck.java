@@ -174,5 +174,8 @@ final class PolicyCheck {
         acceptance
                 .warnings()
                 .forEach(warning -> findings.add(source.manifest().finding(Severity.warning, WARNING, warning)));
+        acceptance
+                .recommendations()
+                .forEach(text -> findings.add(source.manifest().finding(Severity.note, "Recommendation", text)));
     }
 }

@@ -25,7 +25,8 @@ import java.util.Set;
  */
 final class RedisServers {
 
-    private static final Server SUITABLE = new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of());
+    private static final Server SUITABLE =
+            new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of(), false);
 
     private final Map<ClusterId, ClusterFacts> declared = new HashMap<>();
     private final OtherObjects others;
@@ -90,7 +91,8 @@ final class RedisServers {
                         Objects.requireNonNullElse(known.durable(), SUITABLE.durable()),
                         true,
                         known.sharded(),
-                        List.of());
+                        List.of(),
+                        false);
     }
 
     private NamespaceAccess access(ClusterFacts cluster, List<String> namespaces) {

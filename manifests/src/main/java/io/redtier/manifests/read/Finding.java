@@ -18,7 +18,9 @@ public record Finding(Severity severity, String file, int line, String object, S
         error,
         warning,
         /** The files do not say enough, so the check has made an assumption. */
-        unchecked
+        unchecked,
+        /** A recommendation, which never fails a check. */
+        note
     }
 
     public boolean isError() {

@@ -39,7 +39,7 @@ class ManifestCheckTest {
             apiVersion: redtier.io/v1alpha1
             kind: RedisCluster
             metadata: {name: shop}
-            spec: {mode: Standalone, version: "8.8", memory: {maxMemory: 64Mi, policy: noeviction}}
+            spec: {mode: Standalone, version: "8.8", memory: {maxMemory: 64Mi, policy: noeviction, evictCachedValues: false}}
             ---
             """;
     private static final String WORKLOAD = """
@@ -85,7 +85,31 @@ class ManifestCheckTest {
         Report report = ManifestCheck.of(new SourceFiles().add(directory, false).list(), CheckOptions.DEFAULT);
 
         assertThat(report.findings()).filteredOn(Finding::isError).isEmpty();
+        assertThat(report.findings()).map(Finding::reason).doesNotContain("Recommendation");
         assertThat(report.documents()).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void recommendsEvictingCachedValuesWithoutAWarning() {
+        String unset = REDIS.replace(", evictCachedValues: false", "");
+        assertThat(check(WORKLOAD + CACHES + unset, true).findings())
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains(": note: ", "spec.caches.products", "spec.memory.evictCachedValues");
+
+        String onlyCopy = CACHES.replace("ttl: 1h", "{ttl: 1h, onRedisFailure: {mode: Fail}}");
+        String withoutLock = CACHES.replaceAll("  locks:\n.*\n", "");
+        for (String files : List.of(
+                CACHES,
+                CACHES + REDIS,
+                CACHES + REDIS.replace("false", "true"),
+                onlyCopy + unset,
+                withoutLock + unset.replace("noeviction", "allkeys-lru"))) {
+            assertThat(check(files, false).findings())
+                    .as(files)
+                    .allMatch(finding -> finding.severity() == Severity.unchecked);
+        }
     }
 
     @Test

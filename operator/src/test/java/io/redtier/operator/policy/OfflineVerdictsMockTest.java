@@ -207,8 +207,10 @@ class OfflineVerdictsMockTest {
         List<Finding> errors = findings.stream().filter(Finding::isError).toList();
         if (accepted.getStatus().equals("True")) {
             assertThat(errors).isEmpty();
+            List<String> parts = List.of(message(status, accepted).split("; note: ", -1));
+            assertConsistsOf(String.join("; ", parts.subList(1, parts.size())), findings, "Recommendation");
             assertConsistsOf(
-                    message(status, accepted).replaceFirst("^the policy is valid(; warning: )?", ""),
+                    parts.get(0).replaceFirst("^the policy is valid(; warning: )?", ""),
                     findings,
                     "AcceptedWithWarning");
         } else if (accepted.getReason().equals("Invalid")) {

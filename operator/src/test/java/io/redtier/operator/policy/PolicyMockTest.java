@@ -74,7 +74,9 @@ class PolicyMockTest {
                         Base64.getDecoder().decode(binding.getData().get("both.redis.username")),
                         StandardCharsets.UTF_8))
                 .isEqualTo("redtier-app.both.deployment.catalog");
-        assertThat(world.condition("both", "catalog", "Accepted", "Accepted")).isEqualTo("the policy is valid");
+        assertThat(world.condition("both", "catalog", "Accepted", "Accepted"))
+                .startsWith("the policy is valid; note: spec.caches.products")
+                .endsWith("evictCachedValues to true");
         world.condition("both", "catalog", "Enforced", "NotReported");
         world.condition(RateLimitPolicy.class, "both", "per-ip", "Enforced", "NotReported");
         world.eventually(

@@ -116,7 +116,7 @@ record ManifestFiles(List<String> names, boolean recursive, List<String> exclude
     /** Prints the errors and warnings of a command whose result is not the report. */
     static void sayProblems(Report report, Terminal terminal) {
         report.findings().stream()
-                .filter(finding -> finding.severity() != Finding.Severity.unchecked)
+                .filter(finding -> finding.isError() || finding.severity() == Finding.Severity.warning)
                 .forEach(finding -> terminal.say(finding.text()));
     }
 

@@ -60,6 +60,10 @@ class OfflineCommandsTest {
                 .toArray(String[]::new);
     }
 
+    private static String evictingExample() throws IOException {
+        return Files.readString(EXAMPLE).replace("noeviction", "allkeys-lru").replace("evictCachedValues: true", "");
+    }
+
     private PolicyDocument rendered() throws IOException {
         return PolicyDocuments.read(Files.readAllBytes(output.resolve("policies.json")));
     }
@@ -70,16 +74,21 @@ class OfflineCommandsTest {
         assertThat(check().out()).contains("rules about changes", "3 resources checked", "0 errors, 0 warnings");
         assertThat(check("--complete").exitCode()).isEqualTo(3);
 
+        edit("evictCachedValues: true", "");
+        Result recommending = check("--warnings-as-errors");
+        assertThat(recommending.out()).contains(": note: ", "evictCachedValues");
+        assertThat(recommending.exitCode()).isZero();
+
         edit("X-User-Id", "X-Api-Key");
         assertThat(check().exitCode()).isZero();
         assertThat(check("--warnings-as-errors").exitCode()).isEqualTo(3);
 
-        edit("noeviction", "allkeys-lru");
+        Files.writeString(manifests, evictingExample());
         Result result = check("-o", "json");
         JsonNode error = new ObjectMapper().readTree(result.out()).at("/findings/1");
         assertThat(result.exitCode()).isEqualTo(3);
         assertThat(error.get("reason").asText()).isEqualTo("UnsafeEviction");
-        assertThat(error.get("file").asText() + ":" + error.get("line")).isEqualTo(manifests + ":28");
+        assertThat(error.get("file").asText() + ":" + error.get("line")).isEqualTo(manifests + ":29");
     }
 
     @Test
@@ -89,7 +98,7 @@ class OfflineCommandsTest {
 
         Result piped = program.answering(Files.readString(EXAMPLE).replace("locks:", "\"lock\\e\":"))
                 .runAlone("check", "-f", "-");
-        assertThat(piped.out()).contains("<stdin>:27: error", "spec.lock\\x1b", "did you mean locks?");
+        assertThat(piped.out()).contains("<stdin>:28: error", "spec.lock\\x1b", "did you mean locks?");
     }
 
     @Test
@@ -110,7 +119,7 @@ class OfflineCommandsTest {
         edit("limit: 20", "limit: many");
         Result wrong = program.runAlone(render("redis://local:7000"));
         assertThat(wrong.exitCode()).isEqualTo(3);
-        assertThat(wrong.err()).contains("shop.yaml:41: error", "stays unchanged");
+        assertThat(wrong.err()).contains("shop.yaml:42: error", "stays unchanged");
         assertThat(rendered()).isEqualTo(first);
 
         edit("limit: 20", "limit: 5");
@@ -154,7 +163,7 @@ class OfflineCommandsTest {
             eventually(() -> assertThat(limit()).isEqualTo(20));
             edit("      rate:", "\trate:");
             eventually(() -> assertThat(log.toString(StandardCharsets.UTF_8))
-                    .contains("shop.yaml:41: error: YAML does not allow a tab"));
+                    .contains("shop.yaml:42: error: YAML does not allow a tab"));
             Files.delete(manifests);
             eventually(() -> assertThat(log.toString(StandardCharsets.UTF_8)).contains("no Kubernetes object"));
             assertThat(limit()).isEqualTo(20);
@@ -188,13 +197,13 @@ class OfflineCommandsTest {
     @Test
     void neitherASubdirectoryNorADuplicateHidesAnError() throws IOException {
         Path production = Files.createDirectory(directory.resolve("production")).resolve("shop.yaml");
-        String evicting = Files.readString(EXAMPLE).replace("noeviction", "allkeys-lru");
+        String evicting = evictingExample();
         Files.writeString(production, evicting);
         Files.createSymbolicLink(directory.resolve("loop"), directory);
         manifests = directory;
 
         assertThat(check().out()).contains(production + ": error", "add -R", "1 error,");
-        assertThat(check("-R").out()).contains(production + ":28: error", "1 error,");
+        assertThat(check("-R").out()).contains(production + ":29: error", "1 error,");
         assertThat(program.runAlone(render("local", "-R")).exitCode()).isZero();
         assertThat(check("--exclude", "production/").exitCode()).isZero();
 

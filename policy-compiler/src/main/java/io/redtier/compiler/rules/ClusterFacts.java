@@ -77,6 +77,7 @@ public record ClusterFacts(
      * @param observed whether the operator has reached it, so that a property that is null is not reported by the server
      * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
      * @param missingCommands the optional commands that it does not have
+     * @param evictCachedValues whether the operator evicts cached values; null if a RedisCluster leaves that unset
      */
     public record Server(
             int replicas,
@@ -84,7 +85,8 @@ public record ClusterFacts(
             Boolean durable,
             boolean observed,
             boolean sharded,
-            List<String> missingCommands) {}
+            List<String> missingCommands,
+            Boolean evictCachedValues) {}
 
     /**
      * The ExternalRedis that a RedisCluster copies.
@@ -109,7 +111,8 @@ public record ClusterFacts(
                         spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
                         true,
                         false,
-                        List.of()),
+                        List.of(),
+                        spec.getMemory() == null ? null : spec.getMemory().getEvictCachedValues()),
                 overBudget(cluster),
                 source(cluster));
     }
@@ -164,7 +167,8 @@ public record ClusterFacts(
                         properties.durable(),
                         found.getServer() != null,
                         properties.sharded(),
-                        properties.missingCommands()),
+                        properties.missingCommands(),
+                        false),
                 Set.of(),
                 null);
     }

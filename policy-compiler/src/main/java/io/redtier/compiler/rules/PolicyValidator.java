@@ -42,7 +42,8 @@ final class PolicyValidator {
                 .or(() -> tooFewReplicas(policy, inputs))
                 .or(() -> prefixHeld(policy, held))
                 .or(() -> prefixTaken(policy, KeyPrefixes.open(policy, held), inputs))
-                .orElseGet(() -> Acceptance.accepted(warnings(policy, inputs)));
+                .orElseGet(() -> Acceptance.accepted(warnings(policy, inputs))
+                        .recommending(EvictionAdvice.recommendations(policy, inputs)));
     }
 
     private static Optional<Acceptance> first(Policy policy, Function<ClusterUse, Optional<Acceptance>> rule) {
@@ -104,8 +105,7 @@ final class PolicyValidator {
                         Accepted.UNSAFE_EVICTION,
                         use.field() + ": " + use.cluster().described() + " has memory policy "
                                 + cluster.server().evictionPolicy() + " and may evict " + what
-                                + "; set the policy to noeviction, or point the clusterRef of " + entry
-                                + " to a Redis with noeviction"));
+                                + "; " + EvictionAdvice.remedy(cluster.id(), entry)));
     }
 
     private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
@@ -205,7 +205,8 @@ final class PolicyValidator {
                             policy.part().limits().get(use.field().substring("spec.limits.".length())))) {
                 warnings.add(use.field() + ": " + use.cluster().described() + " has memory policy "
                         + cluster.server().evictionPolicy()
-                        + " and may evict counters when its memory is full; for exact limits, use noeviction");
+                        + " and may evict counters when full; for exact limits, use noeviction"
+                        + (cluster.id().kind() == ClusterKind.RedisCluster ? " and evictCachedValues" : ""));
             }
         }
         policy.part().limits().forEach((name, limit) -> {

@@ -32,7 +32,7 @@ class SafeKeepingTest {
                 "shop/pay",
                 Accepted.UNSAFE_EVICTION,
                 "spec.locks.payment: RedisCluster shop/shop has memory policy volatile-ttl and may evict"
-                        + " a held lock; set the policy to noeviction");
+                        + " a held lock; set policy: noeviction and evictCachedValues: true");
     }
 
     @Test
@@ -86,8 +86,7 @@ class SafeKeepingTest {
                 "shop/mail",
                 Accepted.UNSAFE_EVICTION,
                 "spec.queues.outbox: RedisCluster shop/shop has memory policy allkeys-lru and may evict"
-                        + " jobs; set the policy to noeviction, or point the clusterRef of the queue to a Redis"
-                        + " with noeviction");
+                        + " jobs; set policy: noeviction and evictCachedValues: true, or change the clusterRef");
         assertRejected(
                 Given.catalog().safeCluster().with(mail).resolve(),
                 "shop/mail",
@@ -119,8 +118,7 @@ class SafeKeepingTest {
                 "shop/views",
                 Accepted.UNSAFE_EVICTION,
                 "spec.caches.counts: RedisCluster shop/shop has memory policy allkeys-lfu and may evict"
-                        + " pending write-behind changes; set the policy to noeviction, or point the clusterRef of"
-                        + " the cache to a Redis with noeviction");
+                        + " pending write-behind changes; set policy: noeviction and evictCachedValues: true, or change the clusterRef");
         assertRejected(
                 Given.catalog().safeCluster().with(policy).resolve(),
                 "shop/views",

@@ -47,6 +47,6 @@ class PolicyManifestsIT {
 
         assertThatThrownBy(() -> InMemoryRedtier.start(wrong))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("<text>:26: error", "did you mean negativeTtl?");
+                .hasMessageContainingAll("<text>:27: error", "did you mean negativeTtl?");
     }
 }

@@ -122,7 +122,11 @@ public final class PolicyStatuses {
                 .flatMap(decision -> decision.acceptance().warnings().stream())
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return Accepted.ACCEPTED.with(acceptance.message() + (warnings.isEmpty() ? "" : "; warning: " + warnings));
+        String notes = acceptance.recommendations().stream()
+                .map(text -> "; note: " + text)
+                .collect(Collectors.joining());
+        return Accepted.ACCEPTED.with(
+                acceptance.message() + (warnings.isEmpty() ? "" : "; warning: " + warnings) + notes);
     }
 
     private static String refusal(Map.Entry<PublishResult, Decision> entry, String words) {
