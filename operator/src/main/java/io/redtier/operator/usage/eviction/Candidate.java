@@ -23,7 +23,7 @@ record Candidate(String key, EvictableCache cache, long idleSeconds, long seenAt
     static List<Candidate> victims(Collection<Candidate> sample, ToLongFunction<EvictableCache> purgedAt) {
         // Reading the stamp would reset the idle time. A value that was last used before a purge is purged.
         Predicate<Candidate> purged = one -> one.lastUsedAt() < purgedAt.applyAsLong(one.cache);
-        long share = (sample.size() + SAMPLES_PER_VICTIM - 1) / SAMPLES_PER_VICTIM;
+        int share = (sample.size() + SAMPLES_PER_VICTIM - 1) / SAMPLES_PER_VICTIM;
         return sample.stream()
                 .sorted(Comparator.comparing((Candidate one) -> !purged.test(one))
                         .thenComparingLong(Candidate::lastUsedAt))
