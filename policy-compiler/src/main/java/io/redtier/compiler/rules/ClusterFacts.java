@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
  * @param mode how clients find its primary, or its primaries
  * @param tls whether it speaks TLS
  * @param access whose policies it admits
+ * @param reservePercent what its caches leave free; null for the default
  * @param route where clients find it
  * @param overBudget the namespaces whose caches must store no new values
  * @param source the ExternalRedis of which it is a copy; null if there is none
@@ -51,6 +52,7 @@ public record ClusterFacts(
         ClusterEntry.Mode mode,
         boolean tls,
         NamespaceAccess access,
+        Integer reservePercent,
         Route route,
         Server server,
         Set<String> overBudget,
@@ -104,6 +106,7 @@ public record ClusterFacts(
                 servedMode(cluster),
                 speaksTls(cluster),
                 NamespaceAccess.of(spec.getAccess()),
+                spec.getMemory() == null ? null : spec.getMemory().getReservePercent(),
                 services(id, servedMode(cluster), spec.getSentinel()),
                 new Server(
                         spec.getReplicas() == null ? 0 : spec.getReplicas(),
@@ -160,6 +163,7 @@ public record ClusterFacts(
                 mode(spec.getMode()),
                 spec.getTls() != null && !Boolean.FALSE.equals(spec.getTls().getEnabled()),
                 NamespaceAccess.of(spec.getAccess()),
+                spec.getMemory() == null ? null : spec.getMemory().getReservePercent(),
                 route(spec, found),
                 new Server(
                         ExternalAddresses.nodes(found, NodeRole.Replica).size(),
@@ -219,7 +223,8 @@ public record ClusterFacts(
 
     /** The cluster as the document describes it. */
     public ClusterEntry entry() {
-        return new ClusterEntry(mode, route.endpoints(), route.primaryName(), tls, id.bindingPath(), server.sharded());
+        return new ClusterEntry(
+                mode, route.endpoints(), route.primaryName(), tls, id.bindingPath(), server.sharded(), reservePercent);
     }
 
     /** The host that leads to the primary; in mode Cluster to any node, which names the others. */
