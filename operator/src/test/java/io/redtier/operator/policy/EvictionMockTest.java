@@ -58,9 +58,9 @@ class EvictionMockTest {
                 .isEqualTo(1));
         // Starts the next sample.
         world.objects().cachePolicy(namespace, "other", "{name: redis}", "evict-other:", "caches: {other: {}}");
-        world.eventually("the status counts", () -> assertThat(
-                        String.valueOf(policy().get().getStatus().getUsage()))
-                .contains("evictedValues=1"));
+        world.eventually(
+                "the status counts",
+                () -> assertThat(String.valueOf(policy().get().getStatus())).contains("evictedValues=1"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class EvictionMockTest {
 
         setEviction(true);
         world.eventually("the status explains", () -> assertThat(
-                        String.valueOf(policy().get().getStatus().getUsage()))
+                        String.valueOf(policy().get().getStatus()))
                 .contains("Cache carts is not evicted", "Enforced"));
         assertKeeps("carts");
         assertThat(protection("carts")).endsWith(" 0");
