@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the scenarios sale and cpu-quota share. Sourced by them.
+# What the scenarios sale, cpu-quota and full share. Sourced by them.
 
 SALE=$ROOT/dev/demo/sale
 # Results stay here after the run.
@@ -11,22 +11,27 @@ save_logs() {
     for pod in $(kubectl --namespace "$namespace" get pods --output name); do
       kubectl --namespace "$namespace" logs "$pod" --all-containers --prefix --tail 2000 || :
     done
-  done >"$STATE/sale.log"
-  echo "The logs of all pods are in $STATE/sale.log" >&2
+  done >"$RESULTS.log"
+  echo "The logs of all pods are in $RESULTS.log" >&2
   k get events --field-selector type=Warning >&2 || :
 }
 export ON_FAILURE=save_logs
 
 # create_shop: starts the operator, Redis and the database, and creates the shop without pods.
 create_shop() {
+  create_shop_without_redis
+  k apply -f "$MANIFESTS/rediscluster.yaml" >/dev/null
+  await_healthy shop
+}
+
+create_shop_without_redis() {
   mkdir -p "$RESULTS"
   ensure_packages origin "$ROOT/dev/demo/origin/package.json"
   install_operator
-  k apply -f "$MANIFESTS/00-namespace.yaml" -f "$MANIFESTS/rediscluster.yaml" -f "$MANIFESTS/postgres.yaml" -f "$MANIFESTS/pgbouncer.yaml" >/dev/null
+  k apply -f "$MANIFESTS/00-namespace.yaml" -f "$MANIFESTS/postgres.yaml" -f "$MANIFESTS/pgbouncer.yaml" >/dev/null
   k delete deployment postgres-replica >/dev/null
   create_without_pods catalog
   k set env deployment/catalog SHOP_TRUSTED_PROXIES=127.0.0.0/8 SHOP_ADMIN_PASSWORD=admin-demo-only DB_REPLICA_URL- >/dev/null
-  await_healthy shop
 }
 
 # create_without_pods DEPLOYMENT
