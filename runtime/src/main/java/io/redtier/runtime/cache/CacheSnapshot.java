@@ -176,14 +176,9 @@ record CacheSnapshot<T>(
                 && !isAtReserve(store);
     }
 
-    boolean holdsOnlyCopy() {
-        return policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail
-                || policy.strategy() == CacheEntry.Strategy.WriteBehind;
-    }
-
     /** Returns the share of {@code maxmemory} that this cache leaves free. */
     int reservePercent() {
-        return holdsOnlyCopy()
+        return policy.holdsOnlyCopy()
                 ? 0
                 : active.document().clusters().get(policy.cluster()).effectiveReservePercent();
     }

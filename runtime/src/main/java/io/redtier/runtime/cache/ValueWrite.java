@@ -113,7 +113,7 @@ final class ValueWrite {
         if (isMarker()) {
             return "m";
         }
-        if (cache.holdsOnlyCopy()) {
+        if (cache.policy().holdsOnlyCopy()) {
             return "e";
         }
         String refusal = kind == Kind.REFRESH ? "k" : "d";

@@ -39,7 +39,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         LoadBlock block = new LoadBlock(snapshot, snapshot.store(key));
         boolean written = false;
         try {
-            begin(block, encoded != null && snapshot.holdsOnlyCopy());
+            begin(block, encoded != null && snapshot.policy().holdsOnlyCopy());
             LoaderCalls.write(snapshot.name(), key, value, writer);
             written = true;
         } finally {

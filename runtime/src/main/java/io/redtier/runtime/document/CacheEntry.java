@@ -331,6 +331,11 @@ public record CacheEntry(
         return warmUp != null && warmUp.enabled();
     }
 
+    /** Returns whether Redis may hold the only copy of the values, so that neither the reserve nor eviction applies. */
+    public boolean holdsOnlyCopy() {
+        return onRedisFailure.mode() == OnRedisFailure.Mode.Fail || strategy == Strategy.WriteBehind;
+    }
+
     /**
      * Values loaded when processes start.
      *

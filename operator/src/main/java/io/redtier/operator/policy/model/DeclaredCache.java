@@ -17,7 +17,6 @@ public record DeclaredCache(Workload workload, long generation, String name, Cac
 
     /** Returns whether Redis may hold the only copy of the values. */
     public boolean holdsOnlyCopy() {
-        return entry.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail
-                || entry.strategy() == CacheEntry.Strategy.WriteBehind;
+        return entry.holdsOnlyCopy();
     }
 }
