@@ -17,6 +17,19 @@ end
 local function score(member)
   return tonumber(redis.call('ZSCORE', log, member) or '0')
 end
+-- Returns how many tags the log may keep. It grows in steps, and not into the last 5% of a Redis with noeviction.
+local function capacity(before, after)
+  local step = 256
+  local reached = math.floor(before / step) * step
+  local info = after >= reached + step and redis.pcall('INFO', 'memory')
+  if type(info) == 'string' and info:find('maxmemory_policy:noeviction', 1, true) then
+    local most, used = tonumber(info:match('\nmaxmemory:(%d+)')) or 0, tonumber(info:match('\nused_memory:(%d+)')) or 0
+    if most > 0 and used - (tonumber(info:match('\nmem_not_counted_for_evict:(%d+)')) or 0) > 0.95 * most then
+      return math.max(4 * step, reached)
+    end
+  end
+  return MAX_TAGS
+end
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 local floor = -score('@floor')
@@ -34,14 +47,15 @@ end
 if #ARGV > 5 then
   -- At maxmemory, Redis rejects only the first write of a script, and only if that command can need memory.
   redis.call('PEXPIRE', log, text(TTL))
-  local previous = head
+  local previous, added = head, 0
   head = math.max(head, now)
   for i = 6, #ARGV do
     head = head + 1
-    redis.call('ZADD', log, text(head), ARGV[i])
+    added = added + redis.call('ZADD', log, text(head), ARGV[i])
   end
   local expired = math.min(PAGE, redis.call('ZCOUNT', log, 0, text(now - ARGV[4] * 1000)))
-  local dropped = math.max(expired, redis.call('ZCARD', log) - 1 - MAX_TAGS)
+  local size = redis.call('ZCARD', log) - 1
+  local dropped = math.max(expired, size - capacity(size - added, size))
   if dropped > 0 then
     floor = tonumber(redis.call('ZRANGE', log, dropped, dropped, 'WITHSCORES')[2])
     redis.call('ZREMRANGEBYRANK', log, 1, dropped)

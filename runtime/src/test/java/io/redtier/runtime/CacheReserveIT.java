@@ -167,6 +167,21 @@ class CacheReserveIT {
     }
 
     @Test
+    void theTagLogDoesNotUseUpTheReserve() {
+        try (Redtier redtier = Instances.withProducts(REDIS.server(), TaggedCaches.TAGS)) {
+            Cache<Integer> cache = redtier.cache("products", Integer.class);
+            cache.tagged("0/0").put("42", 1);
+            reachReserve(redis);
+            for (int round = 0; round < 400; round++) {
+                assertThat(cache.invalidateTags(products(round + "/", 100).keySet()))
+                        .isTrue();
+            }
+            assertThat(redis.set("lock", "owner")).isEqualTo("OK");
+            assertThat(cache.get("42", key -> 2).value()).isEqualTo(2);
+        }
+    }
+
+    @Test
     void aRedisThatEvictsOrHidesItsMemoryHasNoReserve() {
         reachReserve(redis);
         redis.configSet("maxmemory-policy", "allkeys-lru");
