@@ -1,6 +1,7 @@
 -- Deletes a cached value that nobody has used or replaced since the operator inspected it.
 -- KEYS 1 value
--- ARGV 1 its PEXPIRETIME at the inspection, 2 the least idle time in seconds that it has if nobody has used it since
+-- ARGV 1 its PEXPIRETIME at the inspection, 2 the least idle time in seconds that it has if nobody has used it since,
+--      3 "1" if it is named like a path version
 -- Reply the freed bytes | 0 the key is gone, was used or was replaced | -1 it lacks the TTL or the content of a value
 local key = KEYS[1]
 if redis.call('PEXPIRETIME', key) ~= tonumber(ARGV[1]) or redis.call('OBJECT', 'IDLETIME', key) < tonumber(ARGV[2]) then
@@ -32,6 +33,10 @@ end
 
 local function is_value()
   local kind = redis.call('TYPE', key).ok
+  if ARGV[3] == '1' then
+    -- A version that a write has set records an invalidation, and stays. One that a load has created is part of its responses.
+    return kind == 'string' and redis.call('GETRANGE', key, -128, -1):find('\100mark\120\44initial-', 1, true) ~= nil
+  end
   if kind ~= 'string' then
     return kind == 'hash' and redis.call('HSTRLEN', key, '@redtier') >= 21
   end

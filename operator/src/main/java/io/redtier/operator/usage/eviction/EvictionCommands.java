@@ -109,13 +109,17 @@ final class EvictionCommands {
         forEachNumber(victims, (victim, expiry) -> {
             if (expiry != MISSING && scope.allows(victim.cache())) {
                 byte[] idle = bytes(victim.minIdleSeconds(now));
-                pipeline.sendCommand(Command.EVALSHA, scriptHash, bytes(1), victim.name(), bytes(expiry), idle);
+                byte[] version = bytes(ValueKeys.mayBeVersion(victim.key()) ? 1 : 0);
+                pipeline.sendCommand(
+                        Command.EVALSHA, scriptHash, bytes(1), victim.name(), bytes(expiry), idle, version);
                 sent.add(victim);
             }
         });
         forEachNumber(sent, (victim, freed) -> {
             if (freed > 0) {
-                scope.evicted(victim.cache());
+                if (!ValueKeys.mayBeVersion(victim.key())) {
+                    scope.evicted(victim.cache());
+                }
                 results.add(new Deleted(1, freed, 0));
             } else if (freed < 0) {
                 results.add(new Deleted(0, 0, 1));

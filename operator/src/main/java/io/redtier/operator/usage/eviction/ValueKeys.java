@@ -39,7 +39,13 @@ public final class ValueKeys {
         return cache.equals(byStem.get(cache.stem()));
     }
 
-    /** Returns the cache of a value; empty for every other key. */
+    /** Returns whether a key of a cache is named like a path version. Only its content tells whether it is evictable. */
+    static boolean mayBeVersion(String key) {
+        String inner = key.substring(key.indexOf('{') + 1, key.length() - 1);
+        return inner.startsWith("#") && !HASHED.matcher(inner).matches();
+    }
+
+    /** Returns the cache of a value or a path version; empty for every other key. */
     Optional<EvictableCache> cacheOf(byte[] key) {
         String name = new String(key, ISO_8859_1);
         int open = name.indexOf('{');
@@ -49,9 +55,6 @@ public final class ValueKeys {
             return Optional.empty();
         }
         String inner = name.substring(open + 1, name.length() - 1);
-        if (inner.startsWith("#") && !HASHED.matcher(inner).matches()) {
-            return Optional.empty();
-        }
         return Optional.ofNullable(byStem.get(name.substring(0, open)))
                 .filter(cache -> cache.owner().equals(owners.ownerOf(key)))
                 .filter(cache -> !SHARED_NAMES.contains(cache.owner().name()) || !inner.contains("}"));

@@ -21,6 +21,7 @@ import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.RedisServers.Server;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,25 @@ class EvictionIT {
         assertThat(redis.keys("*hot*")).hasSize(500);
         assertThat(redis.keys("*cold*")).hasSize(500 - scope.evicted.get());
         assertThat(redis.keys("*")).allMatch(key -> redis.objectIdletime(key) >= 100);
+    }
+
+    @Test
+    void evictsThePathVersionOfALoadButNeverThatOfAWrite() {
+        // CBOR: the length of the version, and its prefix.
+        Map.of("load", "\054initial-", "write", "\055optional-", "older", "\044")
+                .forEach((path, prefix) -> redis.set(
+                        ("shop:products:{#/" + path + "}").getBytes(StandardCharsets.ISO_8859_1),
+                        ("\277fstatus\000dmarkx" + prefix + UUID.randomUUID() + "\377")
+                                .getBytes(StandardCharsets.ISO_8859_1),
+                        SetParams.setParams().px(HOUR)));
+        // Every round tries all purged keys.
+        redis.set(KeySchema.generationCopyKey("shop:", "products"), (System.currentTimeMillis() + HOUR) + "000");
+        redis.configSet("maxmemory", "1");
+
+        evictor().round();
+
+        assertThat(redis.keys("*#*")).containsOnly("shop:products:{#/write}", "shop:products:{#/older}");
+        assertThat(scope.evicted).hasValue(0);
     }
 
     @Test

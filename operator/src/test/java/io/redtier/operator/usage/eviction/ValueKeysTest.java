@@ -30,14 +30,18 @@ class ValueKeysTest {
             })
     void recognizesValuesAndResponses(String key) {
         assertThat(keys.cacheOf(("shop:" + key).getBytes(ISO_8859_1))).isPresent();
+        assertThat(ValueKeys.mayBeVersion("shop:" + key)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#/a", "##" + HASH, "#*"})
+    void recognizesPathVersions(String key) {
+        assertThat(ValueKeys.mayBeVersion("shop:pages:{" + key + "}")).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "pages:{#/a}",
-                "pages:{##" + HASH + "}",
-                "pages:{#*}",
                 "pages:{1}:lease",
                 "pages:generation",
                 "pages:warm-up",
