@@ -2,9 +2,10 @@
 -- that command can need memory. cache_write must therefore come before every other write.
 -- KEYS 1 value, 2 lease
 -- ARGV 2 ttl in ms, 5 rule, 6 value, or 6, 7... fields and values of a Hash
--- The rule begins with what a refusal does: "d" deletes the previous value, "k" keeps it, "e" keeps it and is an error, and "m"
--- is as "e" for a marker, which invalidates other values. Then follows the reserve in percent if it is to be checked, or "x" if
--- the caller knows that it is reached.
+-- The rule begins with what a refusal does: "d" deletes the previous value, "k" keeps it, and "e" keeps it and is an error. Then
+-- follows the reserve in percent if it is to be checked, or "x" if the caller knows that it is reached.
+-- A marker, which invalidates other values, always replaces another marker. Requests choose the keys of markers, so new keys are
+-- bounded: "o" and the reserve skips them beyond half of the reserve, and "m" is an error beyond 105% of maxmemory.
 
 local function info_number(info, name)
   local _, last = string.find(info, '\n' .. name .. ':', 1, true)
@@ -29,6 +30,9 @@ local function cache_room() -- luacheck: ignore 211
     return check == 'x'
   end
   local used, most, rejects = cache_memory()
+  if string.sub(ARGV[5], 1, 1) == 'o' then
+    return rejects and most > 0 and used > most * (1 - tonumber(check) / 200) and redis.call('EXISTS', KEYS[1]) == 0
+  end
   if most == 0 or not rejects then
     return false, -2
   end
@@ -45,10 +49,12 @@ local function cache_room() -- luacheck: ignore 211
   return used > most - reserve / 2, math.floor(reserve / 2 / clients)
 end
 
--- A marker may replace another one on a full Redis. Requests choose the keys of markers, so new ones are bounded.
-local function marker_fits()
+local function may_exceed_maxmemory(rule)
+  if rule ~= 'm' and rule ~= 'o' then
+    return false
+  end
   local used, most = cache_memory()
-  return redis.call('EXISTS', KEYS[1]) == 1 or used < 1.05 * most
+  return redis.call('EXISTS', KEYS[1]) == 1 or (rule == 'm' and used < 1.05 * most)
 end
 
 -- Writes the value. Returns whether it is stored, and the error that the caller must get, if there is one.
@@ -56,8 +62,8 @@ local function cache_write() -- luacheck: ignore 211
   -- The empty SETRANGE changes nothing, but is rejected like any write that can need memory.
   local reply = ARGV[7] and redis.pcall('SETRANGE', KEYS[2], 0, '') or redis.pcall('SET', KEYS[1], ARGV[6], 'PX', ARGV[2])
   if type(reply) == 'table' and reply.err then
-    local full, rule = string.find(reply.err, 'OOM', 1, true), ARGV[5]
-    if not (full and rule == 'm' and marker_fits()) then
+    local full, rule = string.find(reply.err, 'OOM', 1, true), string.sub(ARGV[5], 1, 1)
+    if not (full and may_exceed_maxmemory(rule)) then
       return false, (not full or rule == 'e' or rule == 'm') and reply
     end
   elseif not ARGV[7] then

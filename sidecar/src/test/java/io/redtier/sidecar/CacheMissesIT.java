@@ -79,9 +79,7 @@ class CacheMissesIT {
     }
 
     static Stream<MissTraffic> trafficWithMemoryFaults() {
-        return traffic()
-                .filter(traffic -> traffic.family() != MissTraffic.Family.RESPONSES)
-                .map(traffic -> traffic.on(traffic.seed() % 2 == 0 ? Redis.FULL : Redis.EVICTING));
+        return traffic().map(traffic -> traffic.on(traffic.seed() % 2 == 0 ? Redis.FULL : Redis.EVICTING));
     }
 
     @ParameterizedTest

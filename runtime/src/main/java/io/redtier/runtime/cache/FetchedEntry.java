@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.invalidation.VersionMarker;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,10 @@ record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decode
         List<FetchedEntry<T>> withoutExpiry = new ArrayList<>();
         long now = snapshot.clock().millis();
         for (FetchedEntry<T> entry : fetched) {
+            if (VersionMarker.roleOf(entry.value().value()) == VersionMarker.Role.INITIAL) {
+                // Each cached path has such a version, so they would take half of the near cache's entries.
+                continue;
+            }
             long expiresAt = entry.value().metadata().expiresAt();
             if (expiresAt == 0) {
                 withoutExpiry.add(entry);

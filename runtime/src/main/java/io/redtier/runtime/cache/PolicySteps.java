@@ -379,6 +379,10 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         return snapshot != null && snapshot.isAtReserve(snapshot.store(key));
     }
 
+    public StoredVersions<T> versions() {
+        return new StoredVersions<>(this, snapshots.readable());
+    }
+
     /** Returns the invalidations that Redis has not confirmed. */
     public PendingSet pending() {
         return pending;

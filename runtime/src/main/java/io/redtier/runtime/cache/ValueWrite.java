@@ -2,8 +2,9 @@ package io.redtier.runtime.cache;
 
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.invalidation.VersionMarker;
+import io.redtier.runtime.invalidation.VersionMarker.Role;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
@@ -20,6 +21,7 @@ final class ValueWrite {
     /** What Redis needs for a key, a String or a part of a Hash, besides its bytes. */
     private static final int OVERHEAD = 64;
 
+    private static final Script CREATE = Script.load("cache_room", "cache_version");
     private static final StoreAllowance.Ticket EXEMPT = new StoreAllowance.Ticket(Action.STORE, 0);
 
     private final CacheSnapshot<?> cache;
@@ -37,11 +39,14 @@ final class ValueWrite {
         /** A refusal keeps the previous value, which is still valid. */
         REFRESH,
         /** Ends the lease of a writer of the origin. */
-        WRITE_THROUGH
+        WRITE_THROUGH,
+        /** Stores a marker unless there is one. The owner is the generation of the cache. */
+        IF_ABSENT
     }
 
     enum Outcome {
         STORED,
+        /** Another call has come first. */
         LEASE_LOST,
         NO_MEMORY
     }
@@ -53,8 +58,9 @@ final class ValueWrite {
         this.kind = kind;
         this.owner = owner;
         this.encoded = encoded;
-        this.allowance =
-                isMarker() || cache.reservePercent() == 0 ? null : store.redis().allowance(store.valueKey());
+        this.allowance = invalidates() || cache.reservePercent() == 0
+                ? null
+                : store.redis().allowance(store.valueKey());
         this.ticket = allowance == null ? EXEMPT : allowance.take(size(), System.nanoTime());
     }
 
@@ -69,8 +75,12 @@ final class ValueWrite {
                 && String.valueOf(failure.getCause().getMessage()).contains("OOM command");
     }
 
-    private boolean isMarker() {
-        return encoded.value().value() instanceof CacheSteps.Marker;
+    private Role role() {
+        return VersionMarker.roleOf(encoded.value().value());
+    }
+
+    private boolean invalidates() {
+        return role() == Role.OPTIONAL || role() == Role.REQUIRED;
     }
 
     private long size() {
@@ -110,8 +120,8 @@ final class ValueWrite {
 
     /** See {@code cache_room.lua}. */
     private String rule() {
-        if (isMarker()) {
-            return "m";
+        if (invalidates()) {
+            return role() == Role.REQUIRED ? "m" : "o" + cache.reservePercent();
         }
         if (cache.policy().holdsOnlyCopy()) {
             return "e";
@@ -125,7 +135,11 @@ final class ValueWrite {
     }
 
     private Script script() {
-        return kind == Kind.WRITE_THROUGH ? CacheStore.WRITTEN : CacheStore.STORE;
+        return switch (kind) {
+            case WRITE_THROUGH -> CacheStore.WRITTEN;
+            case IF_ABSENT -> CREATE;
+            default -> CacheStore.STORE;
+        };
     }
 
     Outcome run() {
@@ -144,7 +158,7 @@ final class ValueWrite {
     /** Takes the reply to {@link #call}, and counts a refusal. */
     Outcome outcome(Object reply) {
         Outcome outcome = read(reply);
-        if (outcome == Outcome.NO_MEMORY) {
+        if (outcome == Outcome.NO_MEMORY && !invalidates()) {
             cache.meters().count(CacheMeters.Event.NO_MEMORY);
         }
         return outcome;

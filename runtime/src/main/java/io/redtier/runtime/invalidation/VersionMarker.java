@@ -6,4 +6,24 @@ import io.redtier.runtime.CacheSteps;
 public interface VersionMarker<T> extends CacheSteps.Marker {
     /** Returns a marker with a new version. Storing the same version again could make invalidated values valid. */
     T renewed();
+
+    Role role();
+
+    /** Why a version is stored, which decides how much memory it may take. */
+    enum Role {
+        /** A load needs a version, and there is none. It invalidates nothing, so it is stored and evicted like a value. */
+        INITIAL,
+        /** An invalidation for readers that take a missing version for a miss. It adds a key only while there is room. */
+        OPTIONAL,
+        /** An invalidation that must also reach readers that take a missing version for valid. */
+        REQUIRED
+    }
+
+    /** Returns the role of a marker; null for any other value. */
+    static Role roleOf(Object value) {
+        if (value instanceof VersionMarker<?> version) {
+            return version.role();
+        }
+        return value instanceof CacheSteps.Marker ? Role.REQUIRED : null;
+    }
 }

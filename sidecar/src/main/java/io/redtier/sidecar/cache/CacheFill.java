@@ -159,7 +159,7 @@ final class CacheFill implements CacheInterceptor {
 
     /** The response is still offered to Redis, which may have room again. */
     private boolean isAtReserve() {
-        return cacheRequest.cacheRule().steps() instanceof PolicySteps<?> steps && steps.isAtReserve(cacheMatch.key());
+        return cacheRequest.cacheRule().origin().isAtReserve(cacheMatch.key());
     }
 
     private Decision decision(int status, MultiMap headers) {

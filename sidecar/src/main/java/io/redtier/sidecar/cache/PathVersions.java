@@ -8,27 +8,35 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;
+import io.redtier.runtime.invalidation.VersionMarker.Role;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * Versions paths, to invalidate all responses of a path whatever their query and headers: those requested under another
- * version are outdated. Other instances see a new version within a second. Its methods may wait for Redis; thread-safe.
+ * version are outdated, and so are all if Redis has lost the version. Sidecars before 1.3.0 take a missing version for valid.
+ * Other instances see a new version within a second. Its methods may wait for Redis; thread-safe.
  */
 final class PathVersions {
-    private static final String NONE = "";
+    /** Stands for a missing version. It is read again at each use, because another instance may create the version at any time. */
+    static final String NONE = "";
+
     private static final int MAX_CACHED = 10_000;
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
     private static final long MAX_AGE_NANOS = MAX_AGE.toNanos();
     /** Leaves time for {@link PathVersionRefresher} to collect a batch, and for the round trip. */
     private static final long REFRESH_AGE_NANOS = MAX_AGE_NANOS * 3 / 4;
-    /** Longer than any request to the app that began under the previous version. */
-    private static final Duration LONGEST_LOAD = Duration.ofDays(1);
+    /** How long a version outlives its responses and a load. */
+    private static final Duration MARGIN = Duration.ofSeconds(30);
+
+    /** By cache, when a response without a version was last found. Only a sidecar before 1.3.0 stores such a response. */
+    private final Map<String, Long> olderSidecarSeenAt = new ConcurrentHashMap<>();
 
     private final LongSupplier nanoTime;
     private final Cache<Key, Known> cached;
@@ -86,6 +94,44 @@ final class PathVersions {
                 : version;
     }
 
+    /**
+     * Returns the version under which a response is requested, and creates it if necessary; {@link #NONE} if there is no room.
+     *
+     * @param found the response that is to be replaced, or null
+     * @throws RedisUnavailableException if Redis is
+     */
+    String forLoad(CacheRule cacheRule, String path, CachedResponse found) {
+        if (found != null && NONE.equals(found.pathVersion())) {
+            olderSidecarSeenAt.put(cacheRule.name(), nanoTime.getAsLong());
+        }
+        String version = cached(cacheRule, path);
+        if (version != null) {
+            return version;
+        }
+        ResponseCacheEntry stored = cacheRule
+                .origin()
+                .versions()
+                .putIfAbsent(
+                        ResponseKeys.ofPathVersion(path),
+                        PathVersion.random(Role.INITIAL),
+                        lifetime(cacheRule, Duration.ZERO));
+        return remember(key(cacheRule, path), stored instanceof PathVersion current ? current.id() : NONE);
+    }
+
+    /** Keeps the version of a path for a response that was just stored. Returns whether Redis has confirmed that. */
+    boolean keep(CacheRule cacheRule, String path, Duration storageTime) {
+        try {
+            cacheRule.origin().versions().extend(ResponseKeys.ofPathVersion(path), lifetime(cacheRule, storageTime));
+            return true;
+        } catch (RedisUnavailableException e) {
+            return false;
+        }
+    }
+
+    private static Duration lifetime(CacheRule cacheRule, Duration ofResponses) {
+        return ofResponses.plus(cacheRule.policy().stampedeProtection().lease()).plus(MARGIN);
+    }
+
     /** The version if it is known without asking Redis, else null. */
     String cached(CacheRule cacheRule, String path) {
         return cached(cacheRule, path, null);
@@ -102,7 +148,7 @@ final class PathVersions {
         }
         Known known = cached.getIfPresent(key(cacheRule, path));
         long age = known == null ? Long.MAX_VALUE : nanoTime.getAsLong() - known.since;
-        if (age >= MAX_AGE_NANOS) {
+        if (age >= MAX_AGE_NANOS || known.id.equals(NONE)) {
             return null;
         }
         if (age >= REFRESH_AGE_NANOS && expiring != null && !known.refreshing) {
@@ -136,14 +182,18 @@ final class PathVersions {
      * @return the version
      */
     String remember(CacheRule cacheRule, String path, Found<ResponseCacheEntry> found) {
+        return remember(key(cacheRule, path), id(found));
+    }
+
+    private String remember(Key key, String id) {
         long now = nanoTime.getAsLong();
-        Key key = key(cacheRule, path);
         // Rather one that a change has put there meanwhile.
         return cached.asMap()
                 .merge(
                         key,
-                        new Known(key, id(found), now),
-                        (present, read) -> now - present.since < MAX_AGE_NANOS ? present : read)
+                        new Known(key, id, now),
+                        (present, read) ->
+                                now - present.since < MAX_AGE_NANOS && !present.id.equals(NONE) ? present : read)
                 .id;
     }
 
@@ -158,13 +208,12 @@ final class PathVersions {
     /** Invalidates all responses of a path. */
     void renew(CacheRule cacheRule, String path) {
         Key key = key(cacheRule, path);
-        String version = UUID.randomUUID().toString();
-        cacheRule
-                .steps()
-                .put(
-                        key.inCache(),
-                        new PathVersion(version),
-                        cacheRule.policy().ttl().multipliedBy(2).plus(LONGEST_LOAD));
-        cached.put(key, new Known(key, version, nanoTime.getAsLong()));
+        Duration ttl = cacheRule.policy().ttl();
+        Long seenAt = olderSidecarSeenAt.get(cacheRule.name());
+        boolean mixed = seenAt != null
+                && Duration.ofNanos(nanoTime.getAsLong() - seenAt).compareTo(lifetime(cacheRule, ttl)) < 0;
+        PathVersion version = PathVersion.random(mixed ? Role.REQUIRED : Role.OPTIONAL);
+        cacheRule.steps().put(key.inCache(), version, lifetime(cacheRule, ttl));
+        cached.put(key, new Known(key, version.id(), nanoTime.getAsLong()));
     }
 }

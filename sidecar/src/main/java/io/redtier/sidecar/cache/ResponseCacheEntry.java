@@ -32,9 +32,32 @@ public sealed interface ResponseCacheEntry extends Sized
      * @param id unique
      */
     record PathVersion(String id) implements ResponseCacheEntry, VersionMarker<PathVersion> {
+        /** The operator's {@code evict.lua} recognizes this prefix. */
+        private static final String INITIAL_PREFIX = "initial-";
+
+        private static final String OPTIONAL_PREFIX = "optional-";
+
+        static PathVersion random(Role role) {
+            String prefix =
+                    switch (role) {
+                        case INITIAL -> INITIAL_PREFIX;
+                        case OPTIONAL -> OPTIONAL_PREFIX;
+                        case REQUIRED -> "";
+                    };
+            return new PathVersion(prefix + UUID.randomUUID());
+        }
+
         @Override
         public PathVersion renewed() {
-            return new PathVersion(UUID.randomUUID().toString());
+            return random(role());
+        }
+
+        @Override
+        public Role role() {
+            if (id.startsWith(INITIAL_PREFIX)) {
+                return Role.INITIAL;
+            }
+            return id.startsWith(OPTIONAL_PREFIX) ? Role.OPTIONAL : Role.REQUIRED;
         }
     }
 }

@@ -2,10 +2,11 @@ package io.redtier.sidecar.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.redtier.runtime.invalidation.VersionMarker.Role;
+import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Remembers whether the last response of a URL could be shared, so that a request waits for another only if that is likely to
@@ -22,7 +23,7 @@ final class ResponseHistory {
 
     private final Cache<String, Audience> shared = bounded().build();
 
-    /** The version of the path when a response could not be shared; empty if Redis was unavailable. */
+    /** The version of the path when a response could not be shared; empty if no write has set it. */
     private final Cache<String, String> unshared =
             bounded().expireAfterWrite(UNSHARED_FOR).build();
 
@@ -41,13 +42,13 @@ final class ResponseHistory {
 
     void recordUnshared(CacheRequest request, CacheMatch match) {
         shared.invalidate(request.url());
-        unshared.put(key(request, match), Objects.toString(match.pathVersion(), ""));
+        unshared.put(key(request, match), lastWrite(match));
     }
 
     /** Returns whether the last response to such a request could not be shared, and the path has not been written to since. */
     boolean wasUnshared(CacheRequest request, CacheMatch match) {
         String version = unshared.getIfPresent(key(request, match));
-        return version != null && (match.pathVersion() == null || version.equals(match.pathVersion()));
+        return version != null && (match.pathVersion() == null || version.equals(lastWrite(match)));
     }
 
     /** Returns whether a request should wait for another. One that identifies a user does so only if the URL is known to be shared. */
@@ -68,6 +69,11 @@ final class ResponseHistory {
                                 last.vary(),
                                 request.cacheRule().policy().http().cacheModeOrDefault())
                         .isEmpty();
+    }
+
+    private static String lastWrite(CacheMatch match) {
+        String version = match.pathVersion();
+        return version == null || new PathVersion(version).role() == Role.INITIAL ? "" : version;
     }
 
     private static String key(CacheRequest request, CacheMatch match) {

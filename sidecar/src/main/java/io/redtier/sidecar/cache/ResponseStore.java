@@ -81,8 +81,12 @@ public final class ResponseStore {
 
         /** Whether it was chosen by headers of the key alone, and is not outdated by a change of its path. */
         private boolean isValid() {
-            return vary.containsAll(response().vary())
-                    && (pathVersion == null || pathVersion.equals(response().pathVersion()));
+            return vary.containsAll(response().vary()) && (pathVersion == null || hasVersion(pathVersion));
+        }
+
+        private boolean hasVersion(String version) {
+            return !version.equals(PathVersions.NONE)
+                    && version.equals(response().pathVersion());
         }
     }
 
@@ -239,29 +243,35 @@ public final class ResponseStore {
     Claimed claim(CacheRequest cacheRequest, CacheMatch cacheMatch, boolean exclusive) {
         PolicySteps<ResponseCacheEntry> cache = cacheRequest.cacheRule().origin();
         // Before the app is asked, so that its response is outdated by whatever changes from now on.
-        String pathVersion = pathVersions.current(cacheRequest.cacheRule(), cacheRequest.path());
+        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path(), cacheMatch.response());
         if (!exclusive) {
             return new Claimed(FillLease.of(cache.sharedLease(cacheMatch.key()), pathVersion), null);
         }
-        PolicySteps.Asked<ResponseCacheEntry> asked = cache.ask(cacheMatch.key(), cacheMatch.found() != null);
+        // Another request may have stored the version and the response between the two reads of the lookup.
+        boolean replace = cacheMatch.found() != null
+                && !(PathVersions.NONE.equals(cacheMatch.pathVersion()) && cacheMatch.hasVersion(pathVersion));
+        PolicySteps.Asked<ResponseCacheEntry> asked = cache.ask(cacheMatch.key(), replace);
         return new Claimed(FillLease.of(asked.claim().lease(), pathVersion), asked.answer());
     }
 
     /** As {@link #claim}, to revalidate a response in the background; null if another request does. */
     FillLease claimRefresh(CacheRequest cacheRequest, CacheMatch cacheMatch) {
-        String pathVersion = pathVersions.current(cacheRequest.cacheRule(), cacheRequest.path());
+        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path(), cacheMatch.response());
         return FillLease.of(cacheRequest.cacheRule().steps().claimAnew(cacheMatch.key(), true), pathVersion);
     }
 
     /** Stores a response under its lease, if there is room for what is sent to Redis. Returns whether it is stored. */
     boolean store(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
         long room = COPIES * response.body().length;
-        if (!bodyMemoryBudget.tryReserve(room)) {
+        if (fillLease.pathVersion().equals(PathVersions.NONE) || !bodyMemoryBudget.tryReserve(room)) {
             fillLease.lease().release();
             return false;
         }
         try {
-            return write(cacheRequest, cacheMatch, fillLease, response);
+            CacheRule cacheRule = cacheRequest.cacheRule();
+            return write(cacheRequest, cacheMatch, fillLease, response)
+                    && pathVersions.keep(
+                            cacheRule, cacheRequest.path(), Freshness.storageTime(response, cacheRule.policy()));
         } finally {
             bodyMemoryBudget.release(room);
         }

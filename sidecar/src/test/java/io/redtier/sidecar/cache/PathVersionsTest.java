@@ -59,12 +59,13 @@ class PathVersionsTest {
 
     @Test
     void aRefreshFindsTheChangeOfAnotherInstanceAndCountsFromItsStart() {
+        stored.put("#/a", new PathVersion("first"));
         versions.current(rule, "/a");
         stored.put("#/a", new PathVersion("changed"));
-        assertThat(cachedAt(700)).isEmpty();
+        assertThat(cachedAt(700)).isEqualTo("first");
         assertThat(expiring).isEmpty();
-        assertThat(cachedAt(790)).isEmpty();
-        assertThat(cachedAt(800)).isEmpty();
+        assertThat(cachedAt(790)).isEqualTo("first");
+        assertThat(cachedAt(800)).isEqualTo("first");
         assertThat(expiring).hasSize(1);
 
         beforeReply = () -> millis += 100;
@@ -76,11 +77,12 @@ class PathVersionsTest {
 
     @Test
     void aVersionExpiresIfItsRefreshFails() {
+        stored.put("#/a", new PathVersion("first"));
         versions.current(rule, "/a");
         cachedAt(800);
         available = false;
         versions.refresh(rule, expiring);
-        assertThat(cachedAt(999)).isEmpty();
+        assertThat(cachedAt(999)).isEqualTo("first");
         assertThat(cachedAt(1000)).isNull();
 
         stored.put("#/a", new PathVersion("changed"));
@@ -89,6 +91,7 @@ class PathVersionsTest {
 
     @Test
     void aRefreshDoesNotUndoAConcurrentInvalidation() {
+        stored.put("#/a", new PathVersion("first"));
         versions.current(rule, "/a");
         cachedAt(800);
         beforeReply = () -> versions.renew(rule, "/a");
