@@ -27,9 +27,10 @@ end
 if refused and string.sub(ARGV[5], 1, 1) == 'd' then
   redis.call('DEL', KEYS[1])
 end
-if redis.call('GETRANGE', KEYS[2], 0, 0) == 'w' then
+local lease = ARGV[1] ~= '' and 'l' or redis.call('GETRANGE', KEYS[2], 0, 0)
+if lease == 'w' then
   redis.call('SETRANGE', KEYS[2], 1, '0')
-else
+elseif lease ~= '' then
   redis.call('DEL', KEYS[2])
 end
 if changed and ARGV[3] ~= '' then

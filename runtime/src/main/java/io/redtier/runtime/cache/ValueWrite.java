@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /** One call that stores a value if Redis has room for it. Every cached value is written through this class. */
 final class ValueWrite {
     /** What Redis needs for a key, a String or a part of a Hash, besides its bytes. */
-    private static final int OVERHEAD = 64;
+    private static final long OVERHEAD = 64;
 
     private static final Script CREATE = Script.load("cache_room", "cache_version");
     private static final StoreAllowance.Ticket EXEMPT = new StoreAllowance.Ticket(Action.STORE, 0);
