@@ -89,7 +89,7 @@ for step = 1, 2 * limits do
     if kind ~= 'P' then
       grows = true
     elseif states and mode == '1' and not full then
-      local probe = redis.pcall('ZADD', key, 'XX', 0, '')
+      local probe = redis.pcall('ZADD', key, 'XX', 'CH', 0, '')
       full = type(probe) == 'table' and probe
     end
     local state = ask(kind == 'L' and 'LLEN' or kind == 'P' and 'ZCARD' or 'GET', key)
