@@ -12,7 +12,6 @@ import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;
 import io.vertx.core.MultiMap;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class ResponsesInMemoryTest {
             0,
             new ResponseCacheControl(ResponseCacheControl.UNSAID, 0, 0, false, true),
             List.of(),
-            "");
+            "first");
 
     @SuppressWarnings("unchecked")
     private CacheRequest cacheRequest() {
@@ -40,8 +39,16 @@ class ResponsesInMemoryTest {
                     return switch (method.getName()) {
                         case "findNear" ->
                             inMemory == null ? null : new Found<>(inMemory, Lookup.Source.NEAR_HIT, false);
-                        // Neither the response nor another version of its path.
-                        case "findAll" -> Collections.nCopies(((List<?>) arguments[0]).size(), new Read<>(null, true));
+                        // No response, and the version of its path.
+                        case "findAll" ->
+                            List.of(
+                                    new Read<>(null, true),
+                                    new Read<>(
+                                            new Found<>(
+                                                    new ResponseCacheEntry.PathVersion("first"),
+                                                    Lookup.Source.HIT,
+                                                    false),
+                                            true));
                         default -> throw new UnsupportedOperationException(method.getName());
                     };
                 });
