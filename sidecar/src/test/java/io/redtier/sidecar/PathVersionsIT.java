@@ -64,6 +64,15 @@ class PathVersionsIT {
     }
 
     @Test
+    void aPageIsLoadedOnceAfterItsVersionWasLost() throws Exception {
+        world.hit(PAGE);
+        redis.flushAll();
+        world.hit(PAGE);
+        await().during(Duration.ofMillis(1300)).until(() -> world.get(PAGE).statusCode() == 200);
+        assertThat(world.origin.asked("/p/1")).isEqualTo(2);
+    }
+
+    @Test
     void aFullRedisTakesTheInvalidationOfACachedPath() throws Exception {
         world.hit(PAGE);
         String before = redis.get(VERSION);

@@ -104,18 +104,38 @@ final class PathVersions {
         if (found != null && NONE.equals(found.pathVersion())) {
             olderSidecarSeenAt.put(cacheRule.name(), nanoTime.getAsLong());
         }
-        String version = cached(cacheRule, path);
-        if (version != null) {
-            return version;
+        String pending = pending(cacheRule, path);
+        if (pending != null) {
+            return pending;
         }
-        ResponseCacheEntry stored = cacheRule
-                .origin()
-                .versions()
-                .putIfAbsent(
-                        ResponseKeys.ofPathVersion(path),
-                        PathVersion.random(Role.INITIAL),
-                        lifetime(cacheRule, Duration.ZERO));
-        return remember(key(cacheRule, path), stored instanceof PathVersion current ? current.id() : NONE);
+        // A purge or another instance may have ended the cached version, and a response with that version would be a
+        // miss.
+        Key key = key(cacheRule, path);
+        long asked = nanoTime.getAsLong();
+        String version =
+                cached(cacheRule, path) == null ? NONE : id(cacheRule.steps().findLatest(key.inCache()));
+        if (version.equals(NONE)) {
+            ResponseCacheEntry stored = cacheRule
+                    .origin()
+                    .versions()
+                    .putIfAbsent(key.inCache(), PathVersion.random(Role.INITIAL), lifetime(cacheRule, Duration.ZERO));
+            version = stored instanceof PathVersion current ? current.id() : NONE;
+        }
+        cached.asMap()
+                .merge(
+                        key,
+                        new Known(key, version, asked),
+                        (present, read) -> present.since - asked > 0 ? present : read);
+        return version;
+    }
+
+    /** Returns the version of a pending invalidation, or null. Redis still has the previous version. */
+    private static String pending(CacheRule cacheRule, String path) {
+        Renewal pending = cacheRule.steps() instanceof PolicySteps<?> steps
+                        && steps.pending().isActive()
+                ? steps.pending().renewal(new Target.Version(ResponseKeys.ofPathVersion(path)))
+                : null;
+        return pending != null && pending.marker() instanceof PathVersion version ? version.id() : null;
     }
 
     /** Keeps the version of a path for a response that was just stored. Returns whether Redis has confirmed that. */
@@ -139,12 +159,9 @@ final class PathVersions {
 
     /** @param expiring is told once about a version that is about to expire, to pass it to {@link #refresh}; may be null */
     String cached(CacheRule cacheRule, String path, BiConsumer<CacheRule, Known> expiring) {
-        if (cacheRule.steps() instanceof PolicySteps<?> steps && steps.pending().isActive()) {
-            // Redis still has the previous version of a path whose invalidation is pending.
-            Renewal pending = steps.pending().renewal(new Target.Version(ResponseKeys.ofPathVersion(path)));
-            if (pending != null && pending.marker() instanceof PathVersion version) {
-                return version.id();
-            }
+        String pending = pending(cacheRule, path);
+        if (pending != null) {
+            return pending;
         }
         Known known = cached.getIfPresent(key(cacheRule, path));
         long age = known == null ? Long.MAX_VALUE : nanoTime.getAsLong() - known.since;
@@ -182,16 +199,13 @@ final class PathVersions {
      * @return the version
      */
     String remember(CacheRule cacheRule, String path, Found<ResponseCacheEntry> found) {
-        return remember(key(cacheRule, path), id(found));
-    }
-
-    private String remember(Key key, String id) {
         long now = nanoTime.getAsLong();
+        Key key = key(cacheRule, path);
         // Rather one that a change has put there meanwhile.
         return cached.asMap()
                 .merge(
                         key,
-                        new Known(key, id, now),
+                        new Known(key, id(found), now),
                         (present, read) ->
                                 now - present.since < MAX_AGE_NANOS && !present.id.equals(NONE) ? present : read)
                 .id;

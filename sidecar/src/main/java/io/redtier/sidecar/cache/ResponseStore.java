@@ -247,9 +247,9 @@ public final class ResponseStore {
         if (!exclusive) {
             return new Claimed(FillLease.of(cache.sharedLease(cacheMatch.key()), pathVersion), null);
         }
-        // Another request may have stored the version and the response between the two reads of the lookup.
+        // The lookup may have rejected a current response, because it knew only an earlier version.
         boolean replace = cacheMatch.found() != null
-                && !(PathVersions.NONE.equals(cacheMatch.pathVersion()) && cacheMatch.hasVersion(pathVersion));
+                && (pathVersion.equals(cacheMatch.pathVersion()) || !cacheMatch.hasVersion(pathVersion));
         PolicySteps.Asked<ResponseCacheEntry> asked = cache.ask(cacheMatch.key(), replace);
         return new Claimed(FillLease.of(asked.claim().lease(), pathVersion), asked.answer());
     }
