@@ -93,6 +93,8 @@ public final class ProxyVerticle extends AbstractVerticle {
                 // Client and app agree on that between themselves; the sidecar would look into each response for it.
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)
+                // The app's own probes end at the sidecar, and a WebSocket has no idle timeout.
+                .setTcpKeepAlive(true)
                 .setReuseAddress(true));
         HttpServer watched = idleConnections.watch(
                 vertx,
