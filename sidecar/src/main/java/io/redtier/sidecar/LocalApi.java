@@ -31,7 +31,7 @@ final class LocalApi implements Management.Work {
             MemoryBudget memory,
             MeterRegistry meters) {
         this.config = sidecar.api();
-        this.deliveries = new Deliveries(vertx, redtier, sidecar.appHost(), config, memory);
+        this.deliveries = new Deliveries(vertx, redtier, sidecar.appHost(), config, memory, sidecar.hasProxy());
         this.server = new ApiVerticle(config, redtier, deliveries, limits, memory, meters);
         EventLoops.await(vertx.deployVerticle(server));
         deliveries.start();

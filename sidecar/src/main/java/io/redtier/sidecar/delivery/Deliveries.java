@@ -23,12 +23,13 @@ public final class Deliveries {
     private final Map<String, QueueWorker> workers = new HashMap<>();
 
     /** @param appHost the address on which the app listens */
-    public Deliveries(Vertx vertx, Redtier redtier, String appHost, ApiConfig config, MemoryBudget memory) {
+    public Deliveries(
+            Vertx vertx, Redtier redtier, String appHost, ApiConfig config, MemoryBudget memory, boolean hasProxy) {
         AppEndpoint endpoint = new AppEndpoint(
                 new AppClient(vertx, appHost, config),
                 app,
                 new DeliveryTimeouts(System::nanoTime),
-                new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory)),
+                new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory, hasProxy)),
                 redtier.traced().tracing(),
                 Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
         config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, endpoint)));

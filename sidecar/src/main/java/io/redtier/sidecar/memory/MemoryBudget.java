@@ -54,6 +54,16 @@ public final class MemoryBudget {
         nearCaches = caches;
     }
 
+    /** Returns the most that requests may take after their clients have left. */
+    public long shareOfAbandonedRequests() {
+        return total / 8;
+    }
+
+    /** Returns the most that running jobs may take. Beside a proxy, they leave room for uploads. */
+    public long shareOfJobs(boolean hasProxy) {
+        return hasProxy ? total / 2 : total;
+    }
+
     /** Returns the reserved bytes, without the near caches. */
     public long used() {
         return used.get();
