@@ -3,6 +3,7 @@ package io.redtier.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.util.internal.PlatformDependent;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.document.CacheEntry;
@@ -19,6 +20,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
 import io.redtier.sidecar.config.SidecarConfig;
+import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -72,6 +74,23 @@ final class CachingWorld implements AutoCloseable {
             List<Network> trustedProxies,
             Time time)
             throws IOException {
+        this(
+                directory,
+                caches,
+                limits,
+                trustedProxies,
+                time,
+                LoadLimits.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory()));
+    }
+
+    CachingWorld(
+            Path directory,
+            Map<String, CacheEntry> caches,
+            Map<String, LimitEntry> limits,
+            List<Network> trustedProxies,
+            Time time,
+            LoadLimits load)
+            throws IOException {
         this.limits = limits;
         this.redis = RedisProcess.start(directory);
         this.caches = new TreeMap<>(caches);
@@ -87,7 +106,8 @@ final class CachingWorld implements AutoCloseable {
                         Duration.ofSeconds(20),
                         "",
                         null),
-                Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(10)));
+                Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(10)),
+                load);
         sidecar.start();
         await("Redis is connected to").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")
                 .contains("\"shop/shop\":true"));

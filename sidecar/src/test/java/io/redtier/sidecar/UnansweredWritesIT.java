@@ -3,11 +3,16 @@ package io.redtier.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.Time;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.sidecar.proxy.LoadLimits;
+import io.redtier.testredis.Slow;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +38,11 @@ class UnansweredWritesIT {
                         "items",
                         CachingWorld.cache("/item"),
                         "lists",
-                        CachingWorld.cache("/list").withTags(new CacheEntry.Tags(true, false))));
+                        CachingWorld.cache("/list").withTags(new CacheEntry.Tags(true, false))),
+                Map.of(),
+                List.of(),
+                Time.system(),
+                LoadLimits.of(64 << 20, 64 << 20));
         world.origin.answer("/item", "Cache-Control", "max-age=3600");
         world.origin.answer("/list", "Cache-Tag", "item");
         world.hit("/item");
@@ -80,6 +89,33 @@ class UnansweredWritesIT {
         await().atMost(Duration.ofSeconds(20)).until(() -> write.response().closed());
         await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
         assertThat(isHit("/list")).isTrue();
+    }
+
+    @Test
+    @Slow
+    void aWriteThatTheSidecarCancelsAfterItsWaitPurgesNoTags() throws Exception {
+        HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nnew");
+        await().atMost(Duration.ofSeconds(90)).until(() -> write.response().closed() && !isHit("/item"));
+        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        assertThat(world.origin.asked("/list")).isOne();
+    }
+
+    @Test
+    void theOldestAbandonedWriteIsCanceledBeyondTheShareAndPurgesNoTags() throws Exception {
+        String large =
+                "PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nX-Padding: " + "x".repeat(6000) + "\r\n\r\n";
+        HttpServerRequest oldest = disconnectAfter(large);
+        List<HttpServerRequest> writes = new ArrayList<>(List.of(oldest));
+        for (int i = 0; i < 500 && !oldest.response().closed(); i++) {
+            writes.add(disconnectAfter(large));
+        }
+
+        assertThat(oldest.response().closed()).isTrue();
+        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
+        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        assertThat(world.origin.asked("/list")).isOne();
+        assertThat(writes.get(writes.size() - 1).response().closed()).isFalse();
+        writes.forEach(write -> write.connection().close());
     }
 
     private HttpServerRequest disconnectAfter(String request) throws Exception {

@@ -4,19 +4,21 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.StreamResetException;
 import io.vertx.httpproxy.ProxyContext;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 
 /** How far a request got that the app has not answered. */
 public enum Unanswered {
     /** The app has not processed the request. */
     NOT_PROCESSED,
-    /** The client of a read has disconnected, or the app has not received the whole request. */
+    /** The sidecar has canceled the request because its client left, or the app has not received the whole request. */
     ABANDONED,
-    /** The app has received the whole request, and then closed the connection, reset the stream or taken too long. */
+    /** The app has received the whole request, and then closed the connection or reset the stream. */
     APP_FAILED;
 
     private static final String SENT = "redtier.sent";
     private static final String KEPT = "redtier.kept";
+    private static final String CANCELED = "redtier.canceled";
     private static final String RECEIVED = "redtier.received";
     private static final Duration WRITE_WAIT = Duration.ofSeconds(30);
 
@@ -26,6 +28,11 @@ public enum Unanswered {
     /** Records that a request has a connection to the app. */
     public static void markSent(ProxyContext context) {
         context.set(SENT, true);
+    }
+
+    /** Records that the sidecar stops waiting for the answer, which says nothing about the app. */
+    public static void markCanceled(ProxyContext context) {
+        context.set(CANCELED, true);
     }
 
     /** Lets a request wait for the app's answer for a while after its client has left, because the app is still working on it. */
@@ -56,9 +63,18 @@ public enum Unanswered {
         }
         Future<?> received = context.get(RECEIVED, Future.class);
         if (received != null) {
-            return received.succeeded() ? APP_FAILED : ABANDONED;
+            return received.succeeded() && !wasCanceled(context, failure) ? APP_FAILED : ABANDONED;
         }
         HttpServerRequest request = context.request().proxiedRequest();
         return request.response().closed() || !request.isEnded() ? ABANDONED : APP_FAILED;
+    }
+
+    /** The proxy itself resets a request whose client leaves at the moment when it is sent. */
+    private static boolean wasCanceled(ProxyContext context, Throwable failure) {
+        return context.get(CANCELED, Boolean.class) != null
+                || (failure instanceof StreamResetException reset
+                        && reset.getCode() == 0
+                        && !(failure.getCause() instanceof ClosedChannelException)
+                        && context.request().proxiedRequest().response().closed());
     }
 }

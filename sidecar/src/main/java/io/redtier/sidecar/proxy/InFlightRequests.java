@@ -34,6 +34,7 @@ public final class InFlightRequests {
     private static final int HEADER_BYTES = 160;
 
     private final MemoryBudget memory;
+    private final AbandonedRequests abandoned;
 
     private final ConnectionDraining connectionDraining = new ConnectionDraining();
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -42,6 +43,7 @@ public final class InFlightRequests {
 
     public InFlightRequests(MeterRegistry meters, MemoryBudget memory) {
         this.memory = memory;
+        this.abandoned = new AbandonedRequests(memory.shareOfAbandonedRequests());
         meters.gauge("redtier.sidecar.open.requests", inFlight);
     }
 
@@ -107,12 +109,14 @@ public final class InFlightRequests {
     }
 
     /** Delays the shutdown until the app has answered a request whose client has left. Its invalidations run in the quiet period. */
-    void awaitWithoutClient(HttpServerRequest request, Future<?> answer) {
+    void awaitWithoutClient(HttpServerRequest request, Future<?> answer, Runnable cancel) {
         // The request also keeps its closed connection.
         long bytes = ConnectionMemory.BYTES + bytesOf(request.uri(), request.headers());
         memory.reserve(bytes);
         withoutClient.incrementAndGet();
+        abandoned.add(cancel, bytes);
         answer.onComplete(done -> {
+            abandoned.remove(cancel);
             lastNanos = System.nanoTime();
             memory.release(bytes);
             withoutClient.decrementAndGet();

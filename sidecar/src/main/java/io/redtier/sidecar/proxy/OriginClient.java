@@ -125,8 +125,14 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
                     if (left.getAndSet(true)) {
                         return;
                     }
-                    inFlight.awaitWithoutClient(context.request().proxiedRequest(), request.response());
-                    long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> AppCodec.abort(request));
+                    Runnable cancel = () -> eventLoop.runOnContext(now -> {
+                        if (!request.response().isComplete()) {
+                            Unanswered.markCanceled(context);
+                            AppCodec.abort(request);
+                        }
+                    });
+                    inFlight.awaitWithoutClient(context.request().proxiedRequest(), request.response(), cancel);
+                    long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> cancel.run());
                     request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
                 });
             }
