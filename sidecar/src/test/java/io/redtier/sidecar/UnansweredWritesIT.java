@@ -9,6 +9,7 @@ import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.testredis.Slow;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,22 @@ class UnansweredWritesIT {
         assertThat(world.origin.asked("/list")).isOne();
         assertThat(writes.get(writes.size() - 1).response().closed()).isFalse();
         writes.forEach(write -> write.connection().close());
+    }
+
+    @Test
+    void aClientThatResetsItsConnectionRightAfterAWritePurgesNoTags() throws Exception {
+        world.origin.answer(
+                "/login",
+                request -> world.origin.after(20, () -> request.response().end()));
+        for (int i = 0; i < 300; i++) {
+            try (Socket client = ApiWorld.send(
+                    world.sidecar.port(), "POST /login HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n{}")) {
+                client.setSoLinger(true, 0);
+                LockSupport.parkNanos(i % 30 * 100_000L);
+            }
+        }
+        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        assertThat(world.origin.asked("/list")).isOne();
     }
 
     private HttpServerRequest disconnectAfter(String request) throws Exception {

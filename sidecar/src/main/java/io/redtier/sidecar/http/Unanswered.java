@@ -69,12 +69,11 @@ public enum Unanswered {
         return request.response().closed() || !request.isEnded() ? ABANDONED : APP_FAILED;
     }
 
-    /** The proxy itself resets a request whose client leaves at the moment when it is sent. */
+    /** The proxy itself resets a request whose client leaves just as it is sent. Unlike the app's reset, that has a cause. */
     private static boolean wasCanceled(ProxyContext context, Throwable failure) {
         return context.get(CANCELED, Boolean.class) != null
-                || (failure instanceof StreamResetException reset
-                        && reset.getCode() == 0
-                        && !(failure.getCause() instanceof ClosedChannelException)
-                        && context.request().proxiedRequest().response().closed());
+                || (failure instanceof StreamResetException
+                        && failure.getCause() != null
+                        && !(failure.getCause() instanceof ClosedChannelException));
     }
 }
