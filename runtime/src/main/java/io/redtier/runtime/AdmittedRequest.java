@@ -16,7 +16,8 @@ public interface AdmittedRequest {
 
     /**
      * Refunds the request to each limit whose {@code when.statuses} lacks the status of the response. Only the first call
-     * has an effect, also after {@link #finish}. Without a call, the request stays counted.
+     * has an effect, also after {@link #finish}. Without a call, the request stays counted. If Redis is unavailable, the
+     * refund is repeated in the background.
      */
     default void responded(int status) {}
 

@@ -128,23 +128,8 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
 
     @Override
     public CompletionStage<Boolean> refund(Decision decision) {
-        return operations.run(() -> {
-            ActivePolicy active = limiter.active();
-            List<CompletableFuture<Boolean>> all = new ArrayList<>();
-            all.add(decider.permits().releaseAsync(decision.limits()));
-            for (Map.Entry<Place, List<LimitCall>> group :
-                    decider.toRefund(active, decision.limits()).entrySet()) {
-                all.add(operations
-                        .calls()
-                        .eval(
-                                active.redis(group.getKey().cluster()),
-                                LimitCall.of(Mode.REFUND, group.getValue()),
-                                Repeat.UNSAFE)
-                        .handle((reply, failure) -> failure == null));
-            }
-            return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                    .thenRun(() -> decider.memory().refunded(decision.limits()))
-                    .thenApply(done -> all.stream().allMatch(CompletableFuture::join));
-        });
-    }
+return operations.run(() -> decider.permits().releaseAsync(decision.limits()).thenCombine(decider.refunds().refundAsync(limiter.active(), decision.limits()), (released, refunded) -> {
+decider.memory().refunded(decision.limits());
+return released && refunded; }));
+}
 }

@@ -38,7 +38,6 @@ final class HeldPermits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldPermits.class);
     private static final Script PERMITS = Script.load("permits");
     private static final long ROUND_MILLIS = 500;
-    private static final int RENEWAL_THREADS = 4;
     private static final int RENEWALS_PER_TRIP = 500;
     private static final int MAX_RELEASES_PER_CALL = 16;
     /** IDs are passed to Lua as doubles. */
@@ -90,11 +89,12 @@ final class HeldPermits implements AutoCloseable {
         }
     }
 
-    HeldPermits(PolicyStore policies, AsyncOperations operations, Time time) {
+    /** @param renewals is shut down when this object is closed */
+HeldPermits(PolicyStore policies, AsyncOperations operations, Time time, ScheduledExecutorService renewals) {
         this.policies = policies;
         this.operations = operations;
         this.time = time;
-        this.renewals = time.scheduler("redtier-permit-renewal", RENEWAL_THREADS);
+        this.renewals = renewals;
     }
 
     /**

@@ -16,8 +16,8 @@ import java.util.List;
  * @param limit   the limit
  * @param subject the key that is counted
  * @param cost    1 or more
- * @param place   where the request was counted, to give it back; the ID of the permit to take; else 0
- * @param releasing the IDs of permits to release before this call takes one
+ * @param place   where the request was counted, to give it back; the ID of the permit to take, or of the request; else 0
+ * @param releasing the IDs of permits to release, or of requests to refund, before this call is counted
  */
 record LimitCall(PreparedLimit limit, String subject, long cost, long place, List<Long> releasing) {
     LimitCall(PreparedLimit limit, String subject, long cost, long place) {
@@ -54,6 +54,11 @@ record LimitCall(PreparedLimit limit, String subject, long cost, long place, Lis
 
     LimitEntry policy() {
         return limit.policy();
+    }
+
+    /** Returns whether this check counts the request under the ID in {@link #place}. */
+    boolean hasRequestId() {
+        return place != 0 && !limit.isConcurrency();
     }
 
     static List<String> keys(List<LimitCall> calls) {
@@ -101,12 +106,15 @@ record LimitCall(PreparedLimit limit, String subject, long cost, long place, Lis
 
     /** Asks for it to be counted. */
     ScriptCall count() {
-        return limit.count(this);
+        return hasRequestId() ? RefundableCalls.count(List.of(this)) : limit.count(this);
     }
 
     /** Asks for a request to be counted by limits whose keys share a slot. */
     static ScriptCall count(List<LimitCall> calls) {
-        return calls.size() == 1 ? calls.get(0).count() : of(Mode.COUNT, calls);
+        if (calls.size() == 1) {
+            return calls.get(0).count();
+        }
+        return calls.stream().anyMatch(LimitCall::hasRequestId) ? RefundableCalls.count(calls) : of(Mode.COUNT, calls);
     }
 
     /** Asks limits whose keys share a slot. */

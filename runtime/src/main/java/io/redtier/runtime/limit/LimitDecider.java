@@ -1,5 +1,7 @@
 package io.redtier.runtime.limit;
 
+import io.redtier.runtime.redis.ScheduledCalls;
+import java.util.concurrent.ScheduledExecutorService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RedisUnavailableException;
@@ -27,13 +29,15 @@ import org.slf4j.LoggerFactory;
  */
 final class LimitDecider {
     private static final Logger LOG = LoggerFactory.getLogger(LimitDecider.class);
+private static final int BACKGROUND_THREADS = 4;
 
     private final PolicyStore policies;
-    private final PreparedLimits prepared;
+    
     private final AsyncOperations operations;
     private final HeldPermits permits;
     private final LocalFallbackLimiter fallback;
     private final ResponseCosts costs;
+ private final Refunds refunds;
     private final InMemoryDecisions memory;
 
     /** The limits that are decided together: those on one Redis whose keys share a slot. */
@@ -47,12 +51,13 @@ final class LimitDecider {
             Time time,
             InMemoryDecisions memory) {
         this.policies = policies;
-        this.prepared = prepared;
-        this.operations = operations;
+                this.operations = operations;
         this.memory = memory;
-        this.permits = new HeldPermits(policies, operations, time);
+        ScheduledExecutorService background = time.scheduler("redtier-permit-renewal", BACKGROUND_THREADS);
+this.permits = new HeldPermits(policies, operations, time, background);
         this.fallback = new LocalFallbackLimiter(time::nanoTime, permits::count);
         this.costs = new ResponseCosts(policies, prepared, fallback, operations, meters);
+this.refunds = new Refunds(prepared, fallback, operations, new OverdueRefunds(policies, new ScheduledCalls(time, background), time));
     }
 
     AsyncOperations operations() {
@@ -62,6 +67,8 @@ final class LimitDecider {
     HeldPermits permits() {
         return permits;
     }
+
+Refunds refunds() { return refunds; }
 
     ResponseCosts costs() {
         return costs;
@@ -109,7 +116,8 @@ final class LimitDecider {
             if (answer.holdsPermit()) {
                 permits.hold(call);
             }
-            return new Decision(answer.within() || answer.isShadow(), false, List.of(answer));
+            refunds.answered(call, answer);
+return new Decision(answer.within() || answer.isShadow(), false, List.of(answer));
         } catch (RedisUnavailableException e) {
             List<Decision.Limit> answers = withoutRedis(call.policy().cluster(), List.of(call), mode, e);
             return new Decision(!rejects(answers), true, answers);
@@ -186,6 +194,7 @@ final class LimitDecider {
             more = withoutRedis(request.cluster(), asked, mode, e);
         } else {
             more = holding(asked, LimitCall.answers(mode, asked, (byte[]) reply));
+for (int i = 0; i < asked.size(); i++) { refunds.answered(asked.get(i), more.get(i)); }
         }
         List<Decision.Limit> answers = request.answers();
         boolean rejected = rejects(more);
@@ -209,10 +218,15 @@ final class LimitDecider {
             String cluster, List<LimitCall> calls, Mode mode, RedisUnavailableException cause) {
         LOG.debug("Redis is unavailable, so rate limits are decided locally", cause);
         int instances = policies.instances(cluster);
-        // The next local decision must see the permits of this one.
-        synchronized (fallback) {
-            return holding(calls, fallback.decide(calls, instances, mode == Mode.COUNT));
-        }
+        List<Decision.Limit> answers;
+// The next local decision must see the permits of this one.
+synchronized (fallback) {
+answers = holding(calls, fallback.decide(calls, instances, mode == Mode.COUNT)); }
+if (mode == Mode.COUNT && RedisConnection.mayHaveRun(cause)) {
+refunds.unanswered(calls, answers);
+if (rejects(answers)) { answers.forEach(refunds::refundUnconfirmed); }
+}
+return answers;
     }
 
     private static boolean rejects(List<Decision.Limit> limits) {
@@ -227,37 +241,12 @@ final class LimitDecider {
     /** Refunds a request to the limits that counted it and still count in the same place, and releases its permits. */
     boolean refund(ActivePolicy active, List<Decision.Limit> limits) {
         boolean all = permits.release(limits);
-        for (Map.Entry<Place, List<LimitCall>> group : toRefund(active, limits).entrySet()) {
-            try {
-                ask(active.redis(group.getKey().cluster()), group.getValue(), Mode.REFUND);
-            } catch (RedisUnavailableException e) {
-                LOG.debug("could not refund a request, so it still counts against its rate limit", e);
-                all = false;
-            }
-        }
+all &= refunds.refund(active, limits);
         memory.refunded(limits);
         return all;
     }
 
-    /** Returns what is to be refunded in Redis, apart from permits. Refunds what was counted in this process. */
-    Map<Place, List<LimitCall>> toRefund(ActivePolicy active, List<Decision.Limit> limits) {
-        List<LimitCall> inRedis = new ArrayList<>();
-        for (Decision.Limit limit : limits) {
-            PreparedLimit current = limit.counted() && !limit.holdsPermit() ? prepared.counting(active, limit) : null;
-            if (current == null) {
-                continue;
-            }
-            LimitCall call = new LimitCall(current, limit.subject(), limit.cost(), limit.place());
-            if (LocalFallbackLimiter.isCountedHere(call)) {
-                fallback.giveBack(call);
-            } else {
-                inRedis.add(call);
-            }
-        }
-        return byPlace(active, inRedis);
-    }
-
-    private static Map<Place, List<LimitCall>> byPlace(ActivePolicy active, List<LimitCall> calls) {
+static Map<Place, List<LimitCall>> byPlace(ActivePolicy active, List<LimitCall> calls) {
         Map<Place, List<LimitCall>> byPlace = new LinkedHashMap<>();
         for (LimitCall call : calls) {
             String cluster = call.policy().cluster();
@@ -277,6 +266,6 @@ final class LimitDecider {
     }
 
     private static byte[] ask(RedisConnection redis, List<LimitCall> calls, Mode mode) {
-        return (byte[]) redis.eval(LimitCall.of(mode, calls), mode == Mode.PEEK ? Repeat.SAFE : Repeat.UNSAFE);
+        return (byte[]) redis.eval(mode == Mode.COUNT ? LimitCall.count(calls) : LimitCall.of(mode, calls), mode == Mode.PEEK ? Repeat.SAFE : Repeat.UNSAFE);
     }
 }

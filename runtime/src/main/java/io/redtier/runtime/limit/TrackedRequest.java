@@ -33,19 +33,20 @@ final class TrackedRequest implements AdmittedRequest {
                 decision.limits().stream().mapToLong(Decision.Limit::cost).toArray();
     }
 
-    /** Returns whether the status of the response decides if a request stays counted. */
-    static boolean awaitsStatus(Decision.Limit limit) {
-        return limit.counted() && !limit.policy().when().statuses().isEmpty();
-    }
-
     @Override
     public synchronized void responded(int status) {
         if (responded) {
             return;
         }
         responded = true;
-        for (Decision.Limit limit : decision.limits()) {
-            if (awaitsStatus(limit) && !limit.policy().when().statuses().contains(status) && !isRefilled(limit)) {
+Refunds refunds = limiter.decider().refunds();
+for (Decision.Limit limit : decision.limits()) {
+if (!refunds.awaitsStatus(limit)) { continue; }
+if (limit.policy().when().statuses().contains(status)) {
+pending = CompletableFuture.allOf(pending, refunds.keep(limiter.active(), limit));
+} else if (isRefilled(limit)) {
+refunds.refundUnconfirmed(limit);
+} else {
                 CompletionStage<Boolean> refund = new AsyncScriptedRateLimiter(limiter)
                         .refund(new Decision(true, decision.degraded(), List.of(limit)));
                 pending = CompletableFuture.allOf(

@@ -77,6 +77,14 @@ enum Failure {
                 || (cause instanceof JedisException e && of(e) == NOT_EXECUTED);
     }
 
+    /** @param cause the client's exception; null if calls were suspended */
+    static boolean mayHaveRun(Throwable cause) {
+        if (cause instanceof NodeFailedException) {
+            return mayHaveRun(cause.getCause());
+        }
+        return !(cause instanceof JedisDataException) && !permitsRetry(cause, false);
+    }
+
     static Failure of(JedisException e) {
         if (e instanceof NodeFailedException
                 && e.getCause() instanceof JedisDataException reply

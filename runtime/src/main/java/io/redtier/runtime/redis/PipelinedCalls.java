@@ -113,7 +113,8 @@ public final class PipelinedCalls {
                     },
                     Repeat.UNSAFE);
         } catch (RedisUnavailableException e) {
-            return e;
+            // Calls may have been suspended meanwhile. Without a cause, this call would count as not sent.
+            return e.getCause() == null ? redis.unavailable(failure) : e;
         }
     }
 }

@@ -327,4 +327,13 @@ public final class RedisConnection implements AutoCloseable {
     <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
         return current().calls.call(command, repeat);
     }
+
+    RedisUnavailableException unavailable(RuntimeException cause) {
+        return calls.unavailable(cause.getMessage(), cause);
+    }
+
+    /** Returns whether Redis may have run, or may still run, a call that has failed. */
+    public static boolean mayHaveRun(RedisUnavailableException failure) {
+        return Failure.mayHaveRun(failure.getCause());
+    }
 }

@@ -30,8 +30,21 @@ public final class Script {
         for (String name : names) {
             all.writeBytes(read("/redtier/lua/" + name + ".lua"));
         }
+        return of(all.toByteArray());
+    }
+
+    /** Reads a script that calls the script {@code function} by its name, with the keys and the arguments. */
+    public static Script loadWithFunction(String name, String function) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(("local function " + function + "(KEYS, ARGV)\n").getBytes(StandardCharsets.US_ASCII));
+        all.writeBytes(load(function).source);
+        all.writeBytes("end\n".getBytes(StandardCharsets.US_ASCII));
+        all.writeBytes(load(name).source);
+        return of(all.toByteArray());
+    }
+
+    private static Script of(byte[] source) {
         try {
-            byte[] source = all.toByteArray();
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(source);
             return new Script(source, HexFormat.of().formatHex(hash).getBytes(StandardCharsets.US_ASCII));
         } catch (NoSuchAlgorithmException e) {
