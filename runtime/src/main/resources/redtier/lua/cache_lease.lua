@@ -58,6 +58,10 @@ if owner == ARGV[1] then
   -- Unlike SET, this works on a full Redis.
   redis.call('PEXPIRE', KEYS[2], ARGV[2])
 else
+  if stale and type(head) == 'string' then
+    -- After this first write, a full Redis accepts the lease for replacing a stale value.
+    redis.call('DEL', KEYS[2])
+  end
   redis.call('SET', KEYS[2], ARGV[1], 'PX', ARGV[2])
 end
 return {2}

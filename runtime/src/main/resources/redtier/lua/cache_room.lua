@@ -4,6 +4,7 @@
 -- ARGV 2 ttl in ms, 5 rule, 6 value, or 6, 7... fields and values of a Hash
 -- The rule begins with what a refusal does: "d" deletes the previous value, "k" keeps it, and "e" keeps it and is an error. Then
 -- follows the reserve in percent if it is to be checked, or "x" if the caller knows that it is reached.
+-- "r" is "d" for the reload of a stale value, which is not refused unless the value has grown.
 -- A marker, which invalidates other values, always replaces another marker. Requests choose the keys of markers, so new keys are
 -- bounded: "o" and the reserve skips them beyond half of the reserve, and "m" is an error beyond 105% of maxmemory.
 
@@ -49,9 +50,22 @@ local function cache_room() -- luacheck: ignore 211
   return used > most - reserve / 2, math.floor(reserve / 2 / clients)
 end
 
+-- Sizes are compared in classes, so that small changes pass, but do not add up.
+local function size_class(size)
+  return math.ceil(math.log(math.max(128, size)) / math.log(1.06))
+end
+
+local function cache_replaces_in_place()
+  if string.sub(ARGV[5], 1, 1) ~= 'r' then
+    return false
+  end
+  local old = ARGV[7] and #table.concat(redis.pcall('HGETALL', KEYS[1])) or redis.pcall('STRLEN', KEYS[1])
+  return type(old) == 'number' and old > 0 and size_class(#table.concat(ARGV, '', 6)) <= size_class(old)
+end
+
 local function may_exceed_maxmemory(rule)
   if rule ~= 'm' and rule ~= 'o' then
-    return false
+    return cache_replaces_in_place()
   end
   local used, most = cache_memory()
   return redis.call('EXISTS', KEYS[1]) == 1 or (rule == 'm' and used < 1.05 * most)

@@ -7,8 +7,9 @@
 --      6... the value as for cache_room.lua, or nothing if there is no value any more
 -- Reply 1 stored | 0 the lease is gone, nothing written | 2 refused for lack of memory; after a check {that, allowance}
 -- Safe to repeat: who stored it finds the lease gone, and says that it was not stored.
--- luacheck: read globals cache_room cache_write
+-- luacheck: read globals cache_room cache_replaces_in_place cache_write
 local refused, allowance = cache_room()
+refused = refused and not cache_replaces_in_place()
 if ARGV[1] ~= '' and redis.call('GET', KEYS[2]) ~= ARGV[1] then
   local outcome = refused and 2 or 0
   return allowance and {outcome, allowance} or outcome
@@ -24,7 +25,7 @@ if ARGV[6] and not refused then
 elseif not refused then
   changed = redis.call('DEL', KEYS[1]) == 1
 end
-if refused and string.sub(ARGV[5], 1, 1) == 'd' then
+if refused and string.find(ARGV[5], '^[dr]') then
   redis.call('DEL', KEYS[1])
 end
 local lease = ARGV[1] ~= '' and 'l' or redis.call('GETRANGE', KEYS[2], 0, 0)

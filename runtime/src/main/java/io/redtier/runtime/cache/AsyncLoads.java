@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Does what {@link Miss#load} does, for loaders that hold no thread. Thread-safe. */
+/** Does what {@link BlockingLoads} does, for loaders that hold no thread. Thread-safe. */
 final class AsyncLoads {
 
     private final AsyncOperations operations;
@@ -79,7 +79,10 @@ final class AsyncLoads {
             if (next.result() != null) {
                 return release(miss).thenApply(released -> found.apply(next.result()));
             }
-            return next.turn().isDone()
+            if (next.reads()) {
+return deferred(CompletableFuture.completedFuture(miss.lease().store()).thenCompose(store -> miss.stale().fetch(operations, store))).thenCompose(parts -> start(() -> miss.read(parts)));
+}
+return next.turn().isDone()
                     ? next.turn().thenCompose(turn -> take(turn, false))
                     : next.turn().thenComposeAsync(turn -> take(turn, true), operations.callbacks());
         }
@@ -91,7 +94,7 @@ final class AsyncLoads {
             if (!(turn instanceof Load load)) {
                 return start(() -> miss.after(turn));
             }
-            if (!waited || miss.lease() == null) {
+            if (!waited || !miss.renews()) {
                 return lead.apply(load);
             }
             return askRedis()
@@ -100,20 +103,18 @@ final class AsyncLoads {
                             stored == null ? lead.apply(load) : CompletableFuture.completedFuture(found.apply(stored)));
         }
 
-        /** Never fails: the supplier throws the failure. */
-        private CompletableFuture<Supplier<LeaseReply>> askRedis() {
-            return CompletableFuture.completedFuture(miss)
-                    .thenApply(Miss::nextAttempt)
-                    .thenCompose(
-                            attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall()))
-                    .handle((reply, failure) -> () -> {
-                        if (failure == null) {
-                            return LeaseReply.of(reply);
-                        }
-                        throw unavailable(failure);
-                    });
-        }
-    }
+private CompletableFuture<Supplier<LeaseReply>> askRedis() {
+return deferred(CompletableFuture.completedFuture(miss).thenApply(Miss::nextAttempt).thenCompose(attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall())).thenApply(LeaseReply::of));
+}
+}
+
+/** Never fails: the supplier throws the failure. */
+private static <V> CompletableFuture<Supplier<V>> deferred(CompletableFuture<V> call) {
+return call.handle((reply, failure) -> () -> {
+if (failure == null) { return reply; }
+throw unavailable(failure);
+});
+}
 
     /** Returns the cause of a failed call if Redis is unavailable, and throws any other. */
     static RedisUnavailableException unavailable(Throwable failure) {
@@ -123,7 +124,7 @@ final class AsyncLoads {
         throw new CompletionException(AsyncOperations.cause(failure));
     }
 
-    /** As {@link Miss#lead}. */
+    /** As {@link BlockingLoads#lead}. */
     <T> CompletableFuture<Lookup<T>> lead(Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader) {
         if (!miss.granted()) {
             miss.origin().meters().count(CacheMeters.Event.BYPASS);

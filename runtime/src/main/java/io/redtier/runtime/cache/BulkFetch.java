@@ -17,12 +17,14 @@ final class BulkFetch {
     private static final int STEP = 8;
 
     private final CacheSnapshot<?> snapshot;
-    private final List<String> keys;
+    private final ReadFrom node;
+private final List<String> keys;
     private final Object[] found;
 
-    private BulkFetch(CacheSnapshot<?> snapshot, List<String> keys) {
+    private BulkFetch(CacheSnapshot<?> snapshot, ReadFrom node, List<String> keys) {
         this.snapshot = snapshot;
-        this.keys = keys;
+        this.node = node;
+this.keys = keys;
         this.found = new Object[keys.size()];
     }
 
@@ -30,8 +32,8 @@ final class BulkFetch {
      * @param keys keys in Redis
      * @return in the order of the keys the input of {@link ValueCodec#decode}, or a {@link RedisUnavailableException}
      */
-    static Object[] of(CacheSnapshot<?> snapshot, List<String> keys) {
-        BulkFetch fetch = new BulkFetch(snapshot, keys);
+    static Object[] of(CacheSnapshot<?> snapshot, ReadFrom node, List<String> keys) {
+        BulkFetch fetch = new BulkFetch(snapshot, node, keys);
         List<Integer> all = IntStream.range(0, keys.size()).boxed().toList();
         if (snapshot.isHash()) {
             fetch.hashes(all);
@@ -47,7 +49,7 @@ final class BulkFetch {
         List<Integer> longer = new ArrayList<>();
         for (int from = 0; from < indexes.size(); from += atOnce) {
             List<Integer> some = indexes.subList(from, Math.min(indexes.size(), from + atOnce));
-            List<Object> starts = PipelinedCalls.readStarts(snapshot.redis(), from(), keysAt(some), longest);
+            List<Object> starts = PipelinedCalls.readStarts(snapshot.redis(), node, keysAt(some), longest);
             long bytesSeen = 0;
             int seen = 0;
             for (int i = 0; i < starts.size(); i++) {
@@ -73,7 +75,7 @@ final class BulkFetch {
         while (from < indexes.size()) {
             int atOnce = snapshot.batchSizer().wholeKeys(snapshot.policy().usualMaxValueSize());
             List<Integer> some = indexes.subList(from, Math.min(indexes.size(), from + atOnce));
-            List<List<byte[]>> entries = EntryReads.readAll(snapshot.redis(), from(), keysAt(some), true);
+            List<List<byte[]>> entries = EntryReads.readAll(snapshot.redis(), node, keysAt(some), true);
             for (int i = 0; i < entries.size(); i++) {
                 List<byte[]> entry = entries.get(i);
                 if (entry == null) {
@@ -88,10 +90,6 @@ final class BulkFetch {
             }
             from += atOnce;
         }
-    }
-
-    private ReadFrom from() {
-        return snapshot.policy().readFrom();
     }
 
     private List<String> keysAt(List<Integer> indexes) {

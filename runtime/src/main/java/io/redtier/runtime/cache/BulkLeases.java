@@ -96,9 +96,7 @@ final class BulkLeases<T> {
         for (String key : storable) {
             EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
                     snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
-            if (encoded != null) {
-                toStore.put(key, encoded);
-            } else if (stores.get(key).reloads()) {
+            if (encoded != null && holds(key)) { toStore.put(key, encoded); } else if (encoded == null ? stores.get(key).reloads() : load(key).removesStale(encoded)) {
                 remove(key);
             }
         }

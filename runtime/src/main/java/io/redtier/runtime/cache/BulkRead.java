@@ -50,13 +50,14 @@ final class BulkRead<T> {
     private final Set<String> unreachable = new HashSet<>();
 
     private BulkLeases<T> leases;
-    private BulkReloads<T> reloads;
+    private final BulkReloads<T> reloads;
     private final CacheVersion version;
 
     BulkRead(CacheSnapshot<T> snapshot, Refresher refresher, BulkCacheLoader<? extends T> loader) {
         this.snapshot = snapshot;
         this.refresher = refresher;
         this.loader = loader;
+this.reloads = new BulkReloads<>(snapshot, stores);
         this.version = snapshot.latestVersion();
     }
 
@@ -102,8 +103,7 @@ final class BulkRead<T> {
 
     @SuppressWarnings("unchecked")
     private void read(List<String> asked) {
-        Object[] entries = BulkFetch.of(
-                snapshot, asked.stream().map(key -> stores.get(key).valueKey()).toList());
+        Object[] entries = BulkFetch.of(snapshot, snapshot.policy().readFrom(), asked.stream().map(key -> stores.get(key).valueKey()).toList());
         List<String> failed = new ArrayList<>();
         RedisUnavailableException reason = null;
         List<FetchedEntry<T>> fetched = new ArrayList<>();
@@ -115,8 +115,10 @@ final class BulkRead<T> {
                 continue;
             }
             CacheStore store = stores.get(key);
-            Decoded<T> entry = snapshot.decode(store, (List<byte[]>) entries[i]);
-            if (entry != null) {
+            Decoded<T> entry = snapshot.decodeAnyAge(store, (List<byte[]>) entries[i]);
+if (entry != null && snapshot.isStale(entry.metadata())) {
+found.put(key, reloads.stale(key).isPaused() ? reloads.stale(key).serve(entry) : null);
+} else if (entry != null) {
                 if (snapshot.hasNear()) {
                     fetched.add(new FetchedEntry<>(key, store, marks.get(key), entry));
                 }
@@ -133,7 +135,6 @@ final class BulkRead<T> {
 
     private void loadMissing() {
         leases = new BulkLeases<>(snapshot, stores, marks, version);
-        reloads = new BulkReloads<>(snapshot, stores);
         AtomicBoolean delayed = new AtomicBoolean();
         Runnable countDelay = () -> snapshot.meters().count(Event.WAIT, delayed.getAndSet(true) ? 0 : 1);
         try (BulkWait wait = snapshot.origin().loads().bulk(caller, countDelay)) {
@@ -151,10 +152,7 @@ final class BulkRead<T> {
                 }
             }
         } catch (RuntimeException e) {
-            if (missing().isEmpty()) {
-                throw e;
-            }
-            missing().forEach(key -> found.put(key, reloads.lastGood(key, e)));
+            found.putAll(reloads.lastGood(missing(), e));
         } finally {
             leases.release();
         }
@@ -171,6 +169,8 @@ final class BulkRead<T> {
         Map<String, Turn.Ask> asks = new LinkedHashMap<>();
         Map<String, Turn.Found> stored = new LinkedHashMap<>();
         List<String> again = new ArrayList<>();
+List<String> failed = new ArrayList<>();
+RedisUnavailableException leaseFailure = null;
         boolean alone = false;
         for (Map.Entry<String, Turn> entry : turns.entrySet()) {
             String key = entry.getKey();
@@ -180,9 +180,8 @@ final class BulkRead<T> {
                 stored.put(key, value);
                 again.add(key);
             } else if (entry.getValue() instanceof Turn.Unavailable unavailable) {
-                useFallback(List.of(key), unavailable.cause());
-                again.add(key);
-            } else if (entry.getValue() instanceof Turn.Failed failed && !failed.concerns(found.keySet())) {
+                leaseFailure = unavailable.cause(); failed.add(key);
+            } else if (entry.getValue() instanceof Turn.Failed other && !other.concerns(found.keySet())) {
                 alone = true;
             } else {
                 found.put(key, snapshot.origin().outcome(snapshot, key, entry.getValue()));
@@ -198,9 +197,14 @@ final class BulkRead<T> {
             boolean passedOn = snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
                     && !Thread.currentThread().isInterrupted();
             asks.values().forEach(ask -> ask.finish(passedOn ? new Turn.Unavailable(e) : null));
-            useFallback(List.copyOf(asks.keySet()), e);
-            again.addAll(asks.keySet());
-        }
+            leaseFailure = e; failed.addAll(asks.keySet()); }
+if (leaseFailure != null) {
+found.putAll(reloads.withoutLeases(failed));
+alone |= failed.removeIf(reloads::isWithoutLease);
+failed.removeIf(key -> found.get(key) != null);
+if (!failed.isEmpty()) { useFallback(failed, leaseFailure); }
+again.addAll(failed);
+}
         join(wait, again);
         return alone;
     }
@@ -302,10 +306,10 @@ final class BulkRead<T> {
     }
 
     private void renewLeases() {
-        missing().forEach(reloads::cancelIfPaused);
-        try {
-            acquire(missing().stream().filter(key -> !unreachable.contains(key)).toList(), (key, value) -> {});
-        } catch (RedisUnavailableException e) {
+List<String> keys = missing().stream().filter(key -> !unreachable.contains(key) && !reloads.isWithoutLease(key)).toList();
+keys.forEach(reloads::cancelIfPaused);
+try { acquire(keys, (key, value) -> {}); } catch (RedisUnavailableException e) {
+found.putAll(reloads.withoutLeases(keys.stream().filter(key -> found.get(key) == null).toList()));
             LOG.debug("cache \"{}\" could not renew its load leases", snapshot.name(), e);
         }
     }
@@ -322,7 +326,8 @@ final class BulkRead<T> {
         load.freeSlot();
         keys.forEach(key ->
                 found.put(key, new Lookup<>(values.get(key), leases.holds(key) ? Source.LOADED : Source.BYPASS)));
-        leases.store(keys, values, System.nanoTime() - start);
+        reloads.loaded(keys);
+leases.store(keys, values, System.nanoTime() - start);
     }
 
     /** Loads the values of a cache that is not active. */

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 
 /**
  * One caller that has missed one key. It carries out the turns that {@link io.redtier.runtime.load.CacheLoads} gives it, until
- * it has a result or a load. {@link #load} does so in the caller's thread, and {@link AsyncLoads} without one. For one thread
+ * it has a result or a load. {@link BlockingLoads} does so in the caller's thread, and {@link AsyncLoads} without one. For one thread
  * at a time.
  */
 final class Miss<T> {
@@ -37,8 +38,13 @@ final class Miss<T> {
     /** The stale entry that this caller reloads, or null. */
     private List<byte[]> staleParts;
 
-    /** How a miss continues: one of the two is null. */
-    record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {}
+    /** Why the request for the lease has failed, in a cache with {@code staleIfError}; otherwise null. */
+private RedisUnavailableException leaseFailure;
+
+/** How a miss continues: with a result, with a turn, or without either with a {@link Miss#read} of the stale value. */
+record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {
+boolean reads() { return result == null && turn == null; }
+}
 
     Miss(Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller) {
         this.origin = origin;
@@ -65,8 +71,43 @@ final class Miss<T> {
             return alone();
         }
         nextAttempt();
-        return new Next<>(null, origin.loads().join(key, caller, true, this::countDelay));
-    }
+return snapshot.policy().staleIfError() != null && stale().isPaused() ? new Next<>(null, null) : joinAskers();
+}
+
+private Next<T> joinAskers() {
+leaseFailure = null;
+return new Next<>(null, origin.loads().join(key, caller, true, this::countDelay)); }
+
+/** Redis may still answer reads, so a stale value remains usable. */
+private Next<T> withoutLease(RedisUnavailableException cause) {
+if (snapshot.policy().staleIfError() == null || granted) { return withoutRedis(cause); }
+leaseFailure = cause;
+// Redis may still grant the failed request, after an invalidation. The next load must not store under that lease.
+lease = LeasedLoad.of(snapshot, key);
+return new Next<>(null, null);
+}
+
+/** @param redis gives the entry, or throws the failure of its read */
+Next<T> read(Supplier<List<byte[]>> redis) {
+List<byte[]> parts;
+Decoded<T> found;
+try {
+parts = redis.get();
+found = snapshot.decodeAnyAge(lease.store(), parts);
+} catch (RedisUnavailableException e) { return withoutRedis(e); }
+if (found == null) { return leaseFailure == null ? joinAskers() : withoutRedis(leaseFailure); }
+if (leaseFailure == null || !snapshot.isStale(found.metadata()) || !stale().beginWithoutLease()) {
+return new Next<>(hit(found), null);
+}
+staleParts = parts;
+lease = lease.reloading(parts);
+return new Next<>(null, origin.loads().join(key, caller, false, null));
+}
+
+Next<T> read() { return read(() -> snapshot.read(lease.store(), ReadFrom.Primary)); }
+
+/** Returns whether a load that had to wait asks for its lease again. */
+boolean renews() { return lease != null && leaseFailure == null; }
 
     /** Continues as the policy says for a Redis that is unavailable. */
     Next<T> withoutRedis(RedisUnavailableException cause) {
@@ -102,13 +143,17 @@ final class Miss<T> {
     /** Begins the wait, and asks Redis in the caller's thread unless another caller does. */
     Next<T> joinAndAsk() {
         Next<T> next = join();
-        if (next.turn().getNow(null) instanceof Turn.Ask ask) {
-            next = ask(ask);
-        }
-        return reloads() && next.result() == null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
-    }
+// The second request replaces a stale value.
+next = askIfDue(next.reads() ? read() : next);
+next = reloads() ? askIfDue(next) : next;
+return next.reads() ? read() : next;
+}
 
-    private Next<T> ask(Turn.Ask ask) {
+private Next<T> askIfDue(Next<T> next) {
+return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
+}
+
+    Next<T> ask(Turn.Ask ask) {
         return asked(ask, () -> nextAttempt().tryAcquire());
     }
 
@@ -120,8 +165,7 @@ final class Miss<T> {
             reply = redis.get();
             found = decode(reply);
         } catch (RedisUnavailableException e) {
-            ask.finish(Thread.currentThread().isInterrupted() ? null : new Turn.Unavailable(e));
-            return withoutRedis(e);
+            ask.finish(Thread.currentThread().isInterrupted() ? null : new Turn.Unavailable(e)); return withoutLease(e);
         } catch (Throwable e) {
             ask.finish(null);
             throw e;
@@ -153,7 +197,7 @@ final class Miss<T> {
     /** Continues after a turn that needs no I/O. */
     Next<T> after(Turn turn) {
         if (turn instanceof Turn.Unavailable unavailable) {
-            return withoutRedis(unavailable.cause());
+            return withoutLease(unavailable.cause());
         }
         if (turn instanceof Turn.Found stored) {
             try {
@@ -205,68 +249,7 @@ final class Miss<T> {
         }
     }
 
-    /** Blocks until the caller has a value. */
-    Lookup<T> load(Next<T> first, CacheLoader<? extends T> loader) {
-        boolean leading = false;
-        try {
-            Next<T> next = first;
-            while (next.result() == null) {
-                boolean waited = !next.turn().isDone();
-                Turn turn = origin.loads().await(next.turn(), caller);
-                if (turn instanceof Load load) {
-                    leading = true;
-                    Lookup<T> found = waited && lease != null
-                            ? renewed(load, () -> nextAttempt().tryAcquire())
-                            : null;
-                    return found == null ? lead(load, loader) : found;
-                }
-                next = turn instanceof Turn.Ask ask ? ask(ask) : after(turn);
-            }
-            return next.result();
-        } catch (RuntimeException e) {
-            Lookup<T> last = servesStaleAfter(e) ? stale().read() : null;
-            if (last == null) {
-                throw e;
-            }
-            return last;
-        } finally {
-            if (granted && !leading) {
-                lease.release();
-            }
-        }
-    }
-
-    /** Calls the loader, stores the value if the lease is held, and ends the load. */
-    Lookup<T> lead(Load load, CacheLoader<? extends T> loader) {
-        try {
-            if (!granted) {
-                origin.meters().count(Event.BYPASS);
-            }
-            long start = System.nanoTime();
-            T value = load.call(() -> LoaderCalls.load(origin.cache(), key, loader));
-            load.freeSlot();
-            boolean stored = writes()
-                    && lease.store(
-                            value,
-                            origin.meters().loaded(System.nanoTime() - start),
-                            snapshot.policy().ttl());
-            share(load, value, stored);
-            return loaded(value);
-        } catch (Throwable e) {
-            try {
-                boolean answer = failed(e);
-                load.freeSlot();
-                if (answer) {
-                    lease.remove();
-                } else if (granted) {
-                    lease.release();
-                }
-            } finally {
-                load.fail(e);
-            }
-            throw e;
-        }
-    }
+Turn await(CompletableFuture<Turn> turn) { return origin.loads().await(turn, caller); }
 
     boolean reloads() {
         return staleParts != null;
@@ -287,18 +270,14 @@ final class Miss<T> {
 
     /** Reports the loader's exception before its slot is freed. Returns whether it is an answer that removes the value. */
     boolean failed(Throwable failure) {
-        if (!reloads() || lease == null) {
-            return false;
-        }
-        stale().failed(failure);
-        return stale().isAnswer(failure);
+        if (!reloads()) { return false; } stale().failed(failure); return lease != null && stale().isAnswer(failure);
     }
 
     Lookup<T> loaded(T value) {
         return new Lookup<>(value, granted ? Lookup.Source.LOADED : Lookup.Source.BYPASS);
     }
 
-    void share(Load load, T value, boolean cached) {
+    void share(Load load, T value, boolean cached) { if (reloads() && leaseFailure != null) { stale().loadedWithoutLease(); }
         load.share(same -> SharedValue.of(snapshot, key, value, cached));
     }
 

@@ -94,7 +94,7 @@ public final class PolicyCache<T> implements Cache<T> {
         CacheSnapshot<T> snapshot = snapshots.readable();
         if (snapshot == null) {
             Miss<T> miss = new Miss<>(snapshots.origin(), null, key, Caller.now());
-            return miss.load(miss.join(), loader);
+            return BlockingLoads.load(miss, miss.join(), loader);
         }
         Lookup<T> near = snapshot.nearHit(key);
         if (near != null) {
@@ -112,10 +112,10 @@ public final class PolicyCache<T> implements Cache<T> {
             }
         } catch (RedisUnavailableException e) {
             Miss<T> miss = Miss.of(snapshot, key, caller);
-            return miss.load(miss.withoutRedis(e), loader);
+            return BlockingLoads.load(miss, miss.withoutRedis(e), loader);
         }
         Miss<T> miss = Miss.of(snapshot, key, caller);
-        return miss.load(miss.join(), loader);
+        return BlockingLoads.load(miss, miss.join(), loader);
     }
 
     @Override

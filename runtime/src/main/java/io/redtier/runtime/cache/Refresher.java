@@ -83,7 +83,7 @@ final class Refresher {
         try {
             LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
             if (lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
-                Miss.refreshing(lease).lead(load, loader);
+                BlockingLoads.lead(Miss.refreshing(lease), load, loader);
                 snapshot.meters().count(Event.REFRESH);
             }
             warned.set(false);

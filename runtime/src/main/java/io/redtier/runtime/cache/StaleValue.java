@@ -1,5 +1,7 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
+import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
@@ -20,11 +22,30 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
         return snapshot.origin().loads().pauses().contains(key, snapshot.clock().millis());
     }
 
+    /**
+     * Returns whether the caller reloads the value although Redis grants no lease. A pause takes the place of the lease in this
+     * process. Once the origin has answered, all callers load, because they would otherwise alternate between two values.
+     */
+    boolean beginWithoutLease() {
+        CacheLoads loads = snapshot.origin().loads();
+        long now = snapshot.clock().millis();
+        return snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
+                && (loads.superseded().contains(key, now) || loads.pauses().tryBegin(key, now, snapshot.lease().toMillis()));
+    }
+
+    /** Ends a successful reload that had no lease. */
+    void loadedWithoutLease() {
+        CacheLoads loads = snapshot.origin().loads();
+        loads.superseded().begin(key, snapshot.clock().millis(), snapshot.lease().toMillis());
+        loads.pauses().end(key);
+    }
+
     /** Starts the pause if the origin has failed. Call this while the lease is held, so that no other reload starts. */
     void failed(Throwable failure) {
         if (replaces(failure)) {
             LOG.debug("cache \"{}\" could not reload a stale value", snapshot.name(), failure);
             snapshot.meters().count(CacheMeters.Event.REFRESH_FAILED);
+snapshot.origin().loads().superseded().end(key);
             snapshot.origin()
                     .loads()
                     .pauses()
@@ -77,19 +98,24 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
     /** As {@link #read()}, without blocking. */
     CompletableFuture<Lookup<T>> read(AsyncOperations operations) {
         CacheStore store = beginRead();
-        return snapshot.refresh(operations, ReadFrom.Primary)
-                .thenCombine(
-                        operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()),
-                        (refreshed, parts) -> serve(store, parts))
+return fetch(operations, store).thenApply(parts -> serve(store, parts))
                 .exceptionally(unavailable -> snapshot.stale(key));
     }
 
-    private CacheStore beginRead() {
-        snapshot.generations().expire();
+    /** Reads the entry from the primary without blocking. */
+CompletableFuture<List<byte[]>> fetch(AsyncOperations operations, CacheStore store) {
+return snapshot.refresh(operations, ReadFrom.Primary).thenCombine(operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()), (refreshed, parts) -> parts);
+}
+
+private CacheStore beginRead() {
+expireVersion(snapshot);
+return snapshot.store(key);
+}
+
+/** Makes the next read learn of all purges and invalidated tags. */
+static void expireVersion(CacheSnapshot<?> snapshot) { snapshot.generations().expire();
         if (snapshot.tagging().isEnabled()) {
-            snapshot.tagging().log().expire();
-        }
-        return snapshot.store(key);
+            snapshot.tagging().log().expire(); }
     }
 
     private Lookup<T> serve(CacheStore store, List<byte[]> parts) {

@@ -112,7 +112,7 @@ final class ValueWrite {
         arguments.add(bytes(kind == Kind.LOAD || kind == Kind.REFRESH ? "" : store.channel()));
         arguments.add(bytes(store.message()));
         arguments.add(bytes(rule()));
-        if (ticket.action() != Action.REFUSE) {
+        if (ticket.action() != Action.REFUSE || store.reloads()) {
             arguments.addAll(encoded.parts());
         }
         return new ScriptBatch.Call(store.keys(), arguments);
@@ -126,7 +126,7 @@ final class ValueWrite {
         if (cache.policy().holdsOnlyCopy()) {
             return "e";
         }
-        String refusal = kind == Kind.REFRESH ? "k" : "d";
+        String refusal = kind == Kind.REFRESH ? "k" : store.reloads() ? "r" : "d";
         return switch (ticket.action()) {
             case STORE -> refusal;
             case CHECK -> refusal + cache.reservePercent();

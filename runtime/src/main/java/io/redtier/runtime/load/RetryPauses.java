@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The keys whose stale values this process does not reload for now. Times are in ms. Thread-safe. */
+/** The keys whose stale values this process does not reload, or does not serve, for now. Times are in ms. Thread-safe. */
 public final class RetryPauses {
     private static final int MAX_KEYS = 100_000;
 
@@ -18,6 +18,19 @@ public final class RetryPauses {
             oldest.remove();
         }
         ends.put(key, now + duration);
+    }
+
+    /** Begins a pause unless the key has one. Returns whether the pause has begun. */
+    public synchronized boolean tryBegin(String key, long now, long duration) {
+        if (contains(key, now)) {
+            return false;
+        }
+        begin(key, now, duration);
+        return true;
+    }
+
+    public synchronized void end(String key) {
+        ends.remove(key);
     }
 
     public synchronized boolean contains(String key, long now) {
