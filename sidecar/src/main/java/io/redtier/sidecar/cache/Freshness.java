@@ -39,8 +39,9 @@ final class Freshness {
         return status == 404 || status == 410;
     }
 
+    /** A date in the future counts as age too. Otherwise a pod whose clock is ahead would extend the freshness. */
     static long age(CachedResponse response, long now) {
-        return Math.max(0, now - response.born());
+        return Math.abs(now - response.born());
     }
 
     /** Its remaining freshness, ms; 0 or less: it is stale. */

@@ -160,6 +160,9 @@ public class ResponseCachingPolicyTest {
         RequestCacheControl none = RequestCacheControl.of(headers());
         long later = NOW + 30_000;
         assertThat(Freshness.isFresh(stale, POLICY, none, later)).isFalse();
+        assertThat(Freshness.isFresh(stale, POLICY, none, NOW - 120_000))
+                .as("stored by a pod whose clock is ahead")
+                .isFalse();
         assertThat(Freshness.mayServeWhileRevalidating(stale, POLICY, none, later))
                 .isTrue();
         assertThat(Freshness.mayServeOnError(stale, POLICY, none, later)).isTrue();
