@@ -1,13 +1,20 @@
 package io.redtier.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.runtime.testing.OneRedis;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Redis evicts both keys of a cache's generation. */
@@ -17,6 +24,85 @@ class PurgeEvictionIT {
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
+
+    private static final String COPY = KeySchema.generationCopyKey("catalog:", "products");
+    private static final String TTL = "\"ttl\": \"1h\"";
+    private static final String TAGS = TTL + ", \"tags\": {}";
+
+    @AfterEach
+    void resetMemory() {
+        try (Jedis redis = REDIS.server().connect()) {
+            MemoryFaults.reset(redis);
+        }
+    }
+
+    /** Uses an instance that exits afterwards, so that it restores nothing. */
+    private static void once(String fields, Consumer<Cache<String>> action) {
+        try (Redtier redtier = Instances.withProducts(REDIS.server(), fields)) {
+            action.accept(redtier.cache("products", String.class));
+        }
+    }
+
+    enum Meanwhile {
+        NOTHING,
+        AN_INSTANCE_STARTS,
+        A_TAG_IS_INVALIDATED
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOTHING, false", "NOTHING, true", "AN_INSTANCE_STARTS, false", "A_TAG_IS_INVALIDATED, false"})
+    void aPurgeThatNoInstanceHasSeenSurvives(Meanwhile meanwhile, boolean purgedBefore) throws InterruptedException {
+        try (Redtier reader = Instances.withProducts(REDIS.server(), TAGS);
+                Jedis redis = REDIS.server().connect()) {
+            MemoryFaults.allowEviction(redis);
+            Cache<String> cache = reader.cache("products", String.class);
+            if (purgedBefore) {
+                cache.invalidateAll();
+            }
+            cache.put("42", "old");
+            once(TAGS, Cache::invalidateAll);
+            redis.del(GENERATION, COPY);
+            switch (meanwhile) {
+                case AN_INSTANCE_STARTS -> once(TAGS, other -> other.get("none", key -> null));
+                case A_TAG_IS_INVALIDATED -> once(TAGS, other -> other.invalidateTags(List.of("other")));
+                case NOTHING -> {}
+            }
+            Thread.sleep(1010);
+            assertThat(cache.get("42", key -> "new").value()).isEqualTo("new");
+            assertThat(cache.get("42", key -> "newer").value()).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void neitherValuesWithoutAGenerationNorTheLossOfOneKeyCauseAPurge() throws InterruptedException {
+        once(TTL, cache -> cache.put("42", "old"));
+        try (Redtier reader = Instances.withProducts(REDIS.server(), TTL);
+                Jedis redis = REDIS.server().connect()) {
+            assertThat(redis.exists(GENERATION, COPY)).isZero();
+            MemoryFaults.allowEviction(redis);
+            Cache<String> cache = reader.cache("products", String.class);
+            assertThat(cache.get("42", key -> "new").value()).isEqualTo("old");
+            redis.del(GENERATION);
+            Thread.sleep(1010);
+            assertThat(cache.get("42", key -> "new").value()).isEqualTo("old");
+            assertThat(redis.exists(GENERATION, COPY)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aCacheThatHoldsTheOnlyCopyIsNotPurgedOnSuspicion() throws InterruptedException {
+        try (Redtier reader =
+                        Instances.withProducts(REDIS.server(), TTL + ", \"onRedisFailure\": {\"mode\": \"Fail\"}");
+                Jedis redis = REDIS.server().connect()) {
+            MemoryFaults.allowEviction(redis);
+            Cache<String> cache = reader.cache("products", String.class);
+            cache.invalidateAll();
+            cache.put("42", "only copy");
+            redis.del(GENERATION, COPY);
+            Thread.sleep(1010);
+            assertThat(cache.get("42", key -> null).value()).isEqualTo("only copy");
+        }
+    }
 
     @Test
     void anInstanceThatRestoresAnOlderGenerationDoesNotUndoAPurge() {

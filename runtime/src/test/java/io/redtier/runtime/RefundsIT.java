@@ -24,7 +24,8 @@ class RefundsIT {
 
     private static final String RATE = "'rate': {'limit': 5, 'window': '24h'}";
     private static final String FIXED = "'FixedWindow', " + RATE;
-    private static final RequestAttributes LOGIN = RequestAttributes.builder().method("POST").path("/login").build();
+    private static final RequestAttributes LOGIN =
+            RequestAttributes.builder().method("POST").path("/login").build();
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -74,7 +75,9 @@ class RefundsIT {
     }
 
     private void awaitRemaining(long expected) {
-        await().atMost(Duration.ofSeconds(20)).during(Duration.ofMillis(300)).until(this::remaining, left -> left == expected);
+        await().atMost(Duration.ofSeconds(20))
+                .during(Duration.ofMillis(300))
+                .until(this::remaining, left -> left == expected);
     }
 
     private Decision checkWithoutReply() {

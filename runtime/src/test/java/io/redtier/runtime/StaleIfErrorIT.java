@@ -1,23 +1,17 @@
 package io.redtier.runtime;
 
-import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.protocol.InfoReply;
-import io.redtier.runtime.testing.MemoryFaults;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.Map;
-import redis.clients.jedis.args.ClientPauseMode;
-import redis.clients.jedis.Jedis;
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.objects.ObjectCache;
+import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Clock;
@@ -28,18 +22,24 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
 
 /** The last good value on each path of the library. */
 @Timeout(60)
@@ -214,68 +214,86 @@ class StaleIfErrorIT {
         assertThatThrownBy(() -> read(path, this::down)).hasMessageContaining("origin is down");
     }
 
-@ParameterizedTest
-@EnumSource
-void readsSufficeForTheStoredValueAndThePause(Path path) {
-storeStale(start(STALE));
-try (Jedis redis = server.connect()) {
-redis.configSet("min-replicas-to-write", "1");
-assertThat(Stream.generate(() -> inThread(() -> read(path, this::down))).limit(10).toList()).allMatch(read -> read.join().equals(OLD));
-redis.clientPause(50_000, ClientPauseMode.WRITE);
-assertThat(read(path, this::down)).isEqualTo(OLD);
-redis.clientUnpause();
-}
-assertThat(failures).hasValue(1);
-minutes.addAndGet(6);
-assertThat(read(path, () -> NEW)).isEqualTo(NEW);
-assertThat(read(path, () -> null)).isNull();
-assertThatThrownBy(() -> read(path, this::down)).hasMessageContaining("origin is down");
-}
+    @ParameterizedTest
+    @EnumSource
+    void readsSufficeForTheStoredValueAndThePause(Path path) {
+        storeStale(start(STALE));
+        try (Jedis redis = server.connect()) {
+            redis.configSet("min-replicas-to-write", "1");
+            assertThat(Stream.generate(() -> inThread(() -> read(path, this::down)))
+                            .limit(10)
+                            .toList())
+                    .allMatch(read -> read.join().equals(OLD));
+            redis.clientPause(50_000, ClientPauseMode.WRITE);
+            assertThat(read(path, this::down)).isEqualTo(OLD);
+            redis.clientUnpause();
+        }
+        assertThat(failures).hasValue(1);
+        minutes.addAndGet(6);
+        assertThat(read(path, () -> NEW)).isEqualTo(NEW);
+        assertThat(read(path, () -> null)).isNull();
+        assertThatThrownBy(() -> read(path, this::down)).hasMessageContaining("origin is down");
+    }
 
-@ParameterizedTest
-@CsvSource({"BLOCKING, Json, true", "ASYNC, Hash, true", "BULK, Json, true", "BULK, Hash, false", "ASYNC, Json, false"})
-void aFullRedisKeepsTheLastGoodValue(Path path, String format, boolean atMaxmemory) {
-String fields = STALE + ", \"storage\": {\"format\": \"" + format + "\"}";
-storeStale(start(fields));
-start(fields);
-try (Jedis redis = server.connect()) {
-if (atMaxmemory) { MemoryFaults.limit(redis, 1); } else { MemoryFaults.reachReserve(redis); }
-}
-assertThat(List.of(read(path, this::down), read(path, this::down))).containsOnly(OLD);
-assertThat(failures).hasValue(1);
-minutes.addAndGet(6);
-assertThat(read(path, () -> NEW)).isEqualTo(NEW);
-minutes.addAndGet(11);
-assertThat(read(path, this::down)).isEqualTo(NEW);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "BLOCKING, Json, true",
+        "ASYNC, Hash, true",
+        "BULK, Json, true",
+        "BULK, Hash, false",
+        "ASYNC, Json, false"
+    })
+    void aFullRedisKeepsTheLastGoodValue(Path path, String format, boolean atMaxmemory) {
+        String fields = STALE + ", \"storage\": {\"format\": \"" + format + "\"}";
+        storeStale(start(fields));
+        start(fields);
+        try (Jedis redis = server.connect()) {
+            if (atMaxmemory) {
+                MemoryFaults.limit(redis, 1);
+            } else {
+                MemoryFaults.reachReserve(redis);
+            }
+        }
+        assertThat(List.of(read(path, this::down), read(path, this::down))).containsOnly(OLD);
+        assertThat(failures).hasValue(1);
+        minutes.addAndGet(6);
+        assertThat(read(path, () -> NEW)).isEqualTo(NEW);
+        minutes.addAndGet(11);
+        assertThat(read(path, this::down)).isEqualTo(NEW);
+    }
 
-@Test
-void aReloadDoesNotGrowAFullRedis() {
-start(STALE);
-Cache<String> texts = redtier.cache("products", String.class);
-texts.put("k", "a".repeat(1000));
-minutes.addAndGet(11);
-try (Jedis redis = server.connect()) {
-MemoryFaults.limit(redis, 1);
-assertThat(texts.get("k", key -> "b".repeat(1100)).value()).hasSize(1100);
-assertThat(redis.exists(KeySchema.cacheKey("catalog:", "products", "k"))).isFalse();
-}
-}
+    @Test
+    void aReloadDoesNotGrowAFullRedis() {
+        start(STALE);
+        Cache<String> texts = redtier.cache("products", String.class);
+        texts.put("k", "a".repeat(1000));
+        minutes.addAndGet(11);
+        try (Jedis redis = server.connect()) {
+            MemoryFaults.limit(redis, 1);
+            assertThat(texts.get("k", key -> "b".repeat(1100)).value()).hasSize(1100);
+            assertThat(redis.exists(KeySchema.cacheKey("catalog:", "products", "k")))
+                    .isFalse();
+        }
+    }
 
-@Test
-void aFailingBulkReadFetchesTheStoredValuesInPipelines() {
-Cache<Price> cache = start(STALE);
-Map<String, Price> all = IntStream.range(0, 500).boxed().collect(Collectors.toMap(i -> "k" + i, i -> OLD));
-cache.putAll(all);
-minutes.addAndGet(11);
-try (Jedis redis = server.connect()) {
-assertThat(cache.getAll(all.keySet(), keys -> {
-redis.configResetStat();
-throw new IOException("origin is down");
-}).values()).hasSize(500).containsOnly(new Lookup<>(OLD, Lookup.Source.STALE));
-assertThat(InfoReply.parse(redis.info("stats")).number("total_reads_processed")).isLessThan(100);
-}
-}
+    @Test
+    void aFailingBulkReadFetchesTheStoredValuesInPipelines() {
+        Cache<Price> cache = start(STALE);
+        Map<String, Price> all = IntStream.range(0, 500).boxed().collect(Collectors.toMap(i -> "k" + i, i -> OLD));
+        cache.putAll(all);
+        minutes.addAndGet(11);
+        try (Jedis redis = server.connect()) {
+            assertThat(cache.getAll(all.keySet(), keys -> {
+                                redis.configResetStat();
+                                throw new IOException("origin is down");
+                            })
+                            .values())
+                    .hasSize(500)
+                    .containsOnly(new Lookup<>(OLD, Lookup.Source.STALE));
+            assertThat(InfoReply.parse(redis.info("stats")).number("total_reads_processed"))
+                    .isLessThan(100);
+        }
+    }
 
     @Test
     void aPendingInvalidationEndsTheValue() {

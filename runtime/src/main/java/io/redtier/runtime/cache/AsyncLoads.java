@@ -80,9 +80,11 @@ final class AsyncLoads {
                 return release(miss).thenApply(released -> found.apply(next.result()));
             }
             if (next.reads()) {
-return deferred(CompletableFuture.completedFuture(miss.lease().store()).thenCompose(store -> miss.stale().fetch(operations, store))).thenCompose(parts -> start(() -> miss.read(parts)));
-}
-return next.turn().isDone()
+                return deferred(CompletableFuture.completedFuture(miss.lease().store())
+                                .thenCompose(store -> miss.stale().fetch(operations, store)))
+                        .thenCompose(parts -> start(() -> miss.read(parts)));
+            }
+            return next.turn().isDone()
                     ? next.turn().thenCompose(turn -> take(turn, false))
                     : next.turn().thenComposeAsync(turn -> take(turn, true), operations.callbacks());
         }
@@ -103,18 +105,24 @@ return next.turn().isDone()
                             stored == null ? lead.apply(load) : CompletableFuture.completedFuture(found.apply(stored)));
         }
 
-private CompletableFuture<Supplier<LeaseReply>> askRedis() {
-return deferred(CompletableFuture.completedFuture(miss).thenApply(Miss::nextAttempt).thenCompose(attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall())).thenApply(LeaseReply::of));
-}
-}
+        private CompletableFuture<Supplier<LeaseReply>> askRedis() {
+            return deferred(CompletableFuture.completedFuture(miss)
+                    .thenApply(Miss::nextAttempt)
+                    .thenCompose(
+                            attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall()))
+                    .thenApply(LeaseReply::of));
+        }
+    }
 
-/** Never fails: the supplier throws the failure. */
-private static <V> CompletableFuture<Supplier<V>> deferred(CompletableFuture<V> call) {
-return call.handle((reply, failure) -> () -> {
-if (failure == null) { return reply; }
-throw unavailable(failure);
-});
-}
+    /** Never fails: the supplier throws the failure. */
+    private static <V> CompletableFuture<Supplier<V>> deferred(CompletableFuture<V> call) {
+        return call.handle((reply, failure) -> () -> {
+            if (failure == null) {
+                return reply;
+            }
+            throw unavailable(failure);
+        });
+    }
 
     /** Returns the cause of a failed call if Redis is unavailable, and throws any other. */
     static RedisUnavailableException unavailable(Throwable failure) {

@@ -9,53 +9,74 @@ import io.redtier.runtime.load.Turn;
 /** Carries out the turns of a {@link Miss} in the caller's thread. */
 final class BlockingLoads {
 
-private BlockingLoads() {}
+    private BlockingLoads() {}
 
-/** Blocks until the caller has a value. */
-static <T> Lookup<T> load(Miss<T> miss, Next<T> first, CacheLoader<? extends T> loader) {
-boolean leading = false;
-try {
-Next<T> next = first;
-while (next.result() == null) {
-if (next.reads()) { next = miss.read(); continue; }
-boolean waited = !next.turn().isDone();
-Turn turn = miss.await(next.turn());
-if (turn instanceof Load load) {
-leading = true;
-Lookup<T> found = waited && miss.renews() ? miss.renewed(load, () -> miss.nextAttempt().tryAcquire()) : null;
-return found == null ? lead(miss, load, loader) : found;
-}
-next = turn instanceof Turn.Ask ask ? miss.ask(ask) : miss.after(turn);
-}
-return next.result();
-} catch (RuntimeException e) {
-Lookup<T> last = miss.servesStaleAfter(e) ? miss.stale().read() : null;
-if (last == null) { throw e; }
-return last;
-} finally {
-if (miss.granted() && !leading) { miss.lease().release(); }
-}
-}
+    /** Blocks until the caller has a value. */
+    static <T> Lookup<T> load(Miss<T> miss, Next<T> first, CacheLoader<? extends T> loader) {
+        boolean leading = false;
+        try {
+            Next<T> next = first;
+            while (next.result() == null) {
+                if (next.reads()) {
+                    next = miss.read();
+                    continue;
+                }
+                boolean waited = !next.turn().isDone();
+                Turn turn = miss.await(next.turn());
+                if (turn instanceof Load load) {
+                    leading = true;
+                    Lookup<T> found = waited && miss.renews()
+                            ? miss.renewed(load, () -> miss.nextAttempt().tryAcquire())
+                            : null;
+                    return found == null ? lead(miss, load, loader) : found;
+                }
+                next = turn instanceof Turn.Ask ask ? miss.ask(ask) : miss.after(turn);
+            }
+            return next.result();
+        } catch (RuntimeException e) {
+            Lookup<T> last = miss.servesStaleAfter(e) ? miss.stale().read() : null;
+            if (last == null) {
+                throw e;
+            }
+            return last;
+        } finally {
+            if (miss.granted() && !leading) {
+                miss.lease().release();
+            }
+        }
+    }
 
-/** Calls the loader, stores the value if the lease is held, and ends the load. */
-static <T> Lookup<T> lead(Miss<T> miss, Load load, CacheLoader<? extends T> loader) {
-Origin origin = miss.origin();
-LeasedLoad<T> lease = miss.lease();
-try {
-if (!miss.granted()) { origin.meters().count(CacheMeters.Event.BYPASS); }
-long start = System.nanoTime();
-T value = load.call(() -> LoaderCalls.load(origin.cache(), miss.key(), loader));
-load.freeSlot();
-boolean stored = miss.writes() && lease.store(value, origin.meters().loaded(System.nanoTime() - start), lease.snapshot().policy().ttl());
-miss.share(load, value, stored);
-return miss.loaded(value);
-} catch (Throwable e) {
-try {
-boolean answer = miss.failed(e);
-load.freeSlot();
-if (answer) { lease.remove(); } else if (miss.granted()) { lease.release(); }
-} finally { load.fail(e); }
-throw e;
-}
-}
+    /** Calls the loader, stores the value if the lease is held, and ends the load. */
+    static <T> Lookup<T> lead(Miss<T> miss, Load load, CacheLoader<? extends T> loader) {
+        Origin origin = miss.origin();
+        LeasedLoad<T> lease = miss.lease();
+        try {
+            if (!miss.granted()) {
+                origin.meters().count(CacheMeters.Event.BYPASS);
+            }
+            long start = System.nanoTime();
+            T value = load.call(() -> LoaderCalls.load(origin.cache(), miss.key(), loader));
+            load.freeSlot();
+            boolean stored = miss.writes()
+                    && lease.store(
+                            value,
+                            origin.meters().loaded(System.nanoTime() - start),
+                            lease.snapshot().policy().ttl());
+            miss.share(load, value, stored);
+            return miss.loaded(value);
+        } catch (Throwable e) {
+            try {
+                boolean answer = miss.failed(e);
+                load.freeSlot();
+                if (answer) {
+                    lease.remove();
+                } else if (miss.granted()) {
+                    lease.release();
+                }
+            } finally {
+                load.fail(e);
+            }
+            throw e;
+        }
+    }
 }

@@ -18,13 +18,13 @@ final class BulkFetch {
 
     private final CacheSnapshot<?> snapshot;
     private final ReadFrom node;
-private final List<String> keys;
+    private final List<String> keys;
     private final Object[] found;
 
     private BulkFetch(CacheSnapshot<?> snapshot, ReadFrom node, List<String> keys) {
         this.snapshot = snapshot;
         this.node = node;
-this.keys = keys;
+        this.keys = keys;
         this.found = new Object[keys.size()];
     }
 

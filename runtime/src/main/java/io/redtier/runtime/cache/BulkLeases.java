@@ -96,7 +96,9 @@ final class BulkLeases<T> {
         for (String key : storable) {
             EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
                     snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
-            if (encoded != null && holds(key)) { toStore.put(key, encoded); } else if (encoded == null ? stores.get(key).reloads() : load(key).removesStale(encoded)) {
+            if (encoded != null && holds(key)) {
+                toStore.put(key, encoded);
+            } else if (encoded == null ? stores.get(key).reloads() : load(key).removesStale(encoded)) {
                 remove(key);
             }
         }

@@ -57,7 +57,7 @@ final class BulkRead<T> {
         this.snapshot = snapshot;
         this.refresher = refresher;
         this.loader = loader;
-this.reloads = new BulkReloads<>(snapshot, stores);
+        this.reloads = new BulkReloads<>(snapshot, stores);
         this.version = snapshot.latestVersion();
     }
 
@@ -103,7 +103,10 @@ this.reloads = new BulkReloads<>(snapshot, stores);
 
     @SuppressWarnings("unchecked")
     private void read(List<String> asked) {
-        Object[] entries = BulkFetch.of(snapshot, snapshot.policy().readFrom(), asked.stream().map(key -> stores.get(key).valueKey()).toList());
+        Object[] entries = BulkFetch.of(
+                snapshot,
+                snapshot.policy().readFrom(),
+                asked.stream().map(key -> stores.get(key).valueKey()).toList());
         List<String> failed = new ArrayList<>();
         RedisUnavailableException reason = null;
         List<FetchedEntry<T>> fetched = new ArrayList<>();
@@ -116,9 +119,10 @@ this.reloads = new BulkReloads<>(snapshot, stores);
             }
             CacheStore store = stores.get(key);
             Decoded<T> entry = snapshot.decodeAnyAge(store, (List<byte[]>) entries[i]);
-if (entry != null && snapshot.isStale(entry.metadata())) {
-found.put(key, reloads.stale(key).isPaused() ? reloads.stale(key).serve(entry) : null);
-} else if (entry != null) {
+            if (entry != null && snapshot.isStale(entry.metadata())) {
+                found.put(
+                        key, reloads.stale(key).isPaused() ? reloads.stale(key).serve(entry) : null);
+            } else if (entry != null) {
                 if (snapshot.hasNear()) {
                     fetched.add(new FetchedEntry<>(key, store, marks.get(key), entry));
                 }
@@ -169,8 +173,8 @@ found.put(key, reloads.stale(key).isPaused() ? reloads.stale(key).serve(entry) :
         Map<String, Turn.Ask> asks = new LinkedHashMap<>();
         Map<String, Turn.Found> stored = new LinkedHashMap<>();
         List<String> again = new ArrayList<>();
-List<String> failed = new ArrayList<>();
-RedisUnavailableException leaseFailure = null;
+        List<String> failed = new ArrayList<>();
+        RedisUnavailableException leaseFailure = null;
         boolean alone = false;
         for (Map.Entry<String, Turn> entry : turns.entrySet()) {
             String key = entry.getKey();
@@ -180,7 +184,8 @@ RedisUnavailableException leaseFailure = null;
                 stored.put(key, value);
                 again.add(key);
             } else if (entry.getValue() instanceof Turn.Unavailable unavailable) {
-                leaseFailure = unavailable.cause(); failed.add(key);
+                leaseFailure = unavailable.cause();
+                failed.add(key);
             } else if (entry.getValue() instanceof Turn.Failed other && !other.concerns(found.keySet())) {
                 alone = true;
             } else {
@@ -197,14 +202,18 @@ RedisUnavailableException leaseFailure = null;
             boolean passedOn = snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
                     && !Thread.currentThread().isInterrupted();
             asks.values().forEach(ask -> ask.finish(passedOn ? new Turn.Unavailable(e) : null));
-            leaseFailure = e; failed.addAll(asks.keySet()); }
-if (leaseFailure != null) {
-found.putAll(reloads.withoutLeases(failed));
-alone |= failed.removeIf(reloads::isWithoutLease);
-failed.removeIf(key -> found.get(key) != null);
-if (!failed.isEmpty()) { useFallback(failed, leaseFailure); }
-again.addAll(failed);
-}
+            leaseFailure = e;
+            failed.addAll(asks.keySet());
+        }
+        if (leaseFailure != null) {
+            found.putAll(reloads.withoutLeases(failed));
+            alone |= failed.removeIf(reloads::isWithoutLease);
+            failed.removeIf(key -> found.get(key) != null);
+            if (!failed.isEmpty()) {
+                useFallback(failed, leaseFailure);
+            }
+            again.addAll(failed);
+        }
         join(wait, again);
         return alone;
     }
@@ -306,10 +315,15 @@ again.addAll(failed);
     }
 
     private void renewLeases() {
-List<String> keys = missing().stream().filter(key -> !unreachable.contains(key) && !reloads.isWithoutLease(key)).toList();
-keys.forEach(reloads::cancelIfPaused);
-try { acquire(keys, (key, value) -> {}); } catch (RedisUnavailableException e) {
-found.putAll(reloads.withoutLeases(keys.stream().filter(key -> found.get(key) == null).toList()));
+        List<String> keys = missing().stream()
+                .filter(key -> !unreachable.contains(key) && !reloads.isWithoutLease(key))
+                .toList();
+        keys.forEach(reloads::cancelIfPaused);
+        try {
+            acquire(keys, (key, value) -> {});
+        } catch (RedisUnavailableException e) {
+            found.putAll(reloads.withoutLeases(
+                    keys.stream().filter(key -> found.get(key) == null).toList()));
             LOG.debug("cache \"{}\" could not renew its load leases", snapshot.name(), e);
         }
     }
@@ -327,7 +341,7 @@ found.putAll(reloads.withoutLeases(keys.stream().filter(key -> found.get(key) ==
         keys.forEach(key ->
                 found.put(key, new Lookup<>(values.get(key), leases.holds(key) ? Source.LOADED : Source.BYPASS)));
         reloads.loaded(keys);
-leases.store(keys, values, System.nanoTime() - start);
+        leases.store(keys, values, System.nanoTime() - start);
     }
 
     /** Loads the values of a cache that is not active. */

@@ -1,15 +1,15 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.document.CacheEntry.ReadFrom;
-import io.redtier.runtime.RedisUnavailableException;
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.Set;
 import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Applies {@code staleIfError} to the keys of one bulk read, as {@link Miss} does to one key. Not thread-safe. */
 final class BulkReloads<T> {
@@ -19,7 +19,7 @@ final class BulkReloads<T> {
     /** The stale values whose leases are to be requested next. */
     private final Map<String, Decoded<T>> requested = new HashMap<>();
 
-private final Set<String> withoutLease = new HashSet<>();
+    private final Set<String> withoutLease = new HashSet<>();
 
     BulkReloads(CacheSnapshot<T> snapshot, Map<String, CacheStore> stores) {
         this.snapshot = snapshot;
@@ -66,56 +66,77 @@ private final Set<String> withoutLease = new HashSet<>();
         });
     }
 
-/** Reports that the loader has returned the values of these keys. */
-void loaded(List<String> keys) {
-keys.stream().filter(withoutLease::contains).forEach(key -> stale(key).loadedWithoutLease());
-}
+    /** Reports that the loader has returned the values of these keys. */
+    void loaded(List<String> keys) {
+        keys.stream().filter(withoutLease::contains).forEach(key -> stale(key).loadedWithoutLease());
+    }
 
-boolean isWithoutLease(String key) { return withoutLease.contains(key); }
+    boolean isWithoutLease(String key) {
+        return withoutLease.contains(key);
+    }
 
-/** Returns the stored values to serve for keys whose leases Redis has not granted. The other stale values are to be reloaded. */
-Map<String, Lookup<T>> withoutLeases(List<String> keys) {
-Map<String, Lookup<T>> served = new HashMap<>();
-if (snapshot.policy().staleIfError() != null) {
-read(keys, key -> {}).forEach((key, entry) -> {
-if (snapshot.isStale(entry.value.metadata()) && stale(key).beginWithoutLease()) {
-stores.put(key, snapshot.store(key).reloading(entry.parts));
-withoutLease.add(key);
-} else { served.put(key, stale(key).serve(entry.value)); }
-});
-}
-return served;
-}
+    /** Returns the stored values to serve for keys whose leases Redis has not granted. The other stale values are to be reloaded. */
+    Map<String, Lookup<T>> withoutLeases(List<String> keys) {
+        Map<String, Lookup<T>> served = new HashMap<>();
+        if (snapshot.policy().staleIfError() != null) {
+            read(keys, key -> {}).forEach((key, entry) -> {
+                if (snapshot.isStale(entry.value.metadata()) && stale(key).beginWithoutLease()) {
+                    stores.put(key, snapshot.store(key).reloading(entry.parts));
+                    withoutLease.add(key);
+                } else {
+                    served.put(key, stale(key).serve(entry.value));
+                }
+            });
+        }
+        return served;
+    }
 
-/** Returns the stored values of all keys, or throws the failure. They may have been invalidated during the load. */
-Map<String, Lookup<T>> lastGood(List<String> keys, RuntimeException failure) {
-if (keys.isEmpty() || !keys.stream().allMatch(this::contains) || !stale(keys.get(0)).replaces(failure)) { throw failure; }
-StaleValue.expireVersion(snapshot);
-Map<String, Lookup<T>> served = new HashMap<>();
-read(keys, key -> served.computeIfAbsent(key, snapshot::stale)).forEach((key, entry) -> served.put(key, stale(key).serve(entry.value)));
-if (served.size() < keys.size()) { throw failure; }
-return served;
-}
+    /** Returns the stored values of all keys, or throws the failure. They may have been invalidated during the load. */
+    Map<String, Lookup<T>> lastGood(List<String> keys, RuntimeException failure) {
+        if (keys.isEmpty()
+                || !keys.stream().allMatch(this::contains)
+                || !stale(keys.get(0)).replaces(failure)) {
+            throw failure;
+        }
+        StaleValue.expireVersion(snapshot);
+        Map<String, Lookup<T>> served = new HashMap<>();
+        read(keys, key -> served.computeIfAbsent(key, snapshot::stale))
+                .forEach((key, entry) -> served.put(key, stale(key).serve(entry.value)));
+        if (served.size() < keys.size()) {
+            throw failure;
+        }
+        return served;
+    }
 
-private record Entry<V>(List<byte[]> parts, Decoded<V> value) {}
+    private record Entry<V>(List<byte[]> parts, Decoded<V> value) {}
 
-/** Reads the valid entries from the primaries, in pipelines. */
-@SuppressWarnings("unchecked")
-private Map<String, Entry<T>> read(List<String> keys, Consumer<String> onUnavailable) {
-Map<String, Entry<T>> entries = new HashMap<>();
-List<CacheStore> current = keys.stream().map(snapshot::store).toList();
-try {
-if (snapshot.generations().isAged()) { snapshot.generations().fetch(); }
-snapshot.tagging().awaitRefresh();
-Object[] replies = BulkFetch.of(snapshot, ReadFrom.Primary, current.stream().map(CacheStore::valueKey).toList());
-for (int i = 0; i < replies.length; i++) {
-if (replies[i] instanceof RedisUnavailableException) { onUnavailable.accept(keys.get(i)); continue; }
-Decoded<T> value = snapshot.decodeAnyAge(current.get(i), (List<byte[]>) replies[i]);
-if (value != null) { entries.put(keys.get(i), new Entry<>((List<byte[]>) replies[i], value)); }
-}
-} catch (RedisUnavailableException e) {
-keys.stream().filter(key -> !entries.containsKey(key)).forEach(onUnavailable);
-}
-return entries;
-}
+    /** Reads the valid entries from the primaries, in pipelines. */
+    @SuppressWarnings("unchecked")
+    private Map<String, Entry<T>> read(List<String> keys, Consumer<String> onUnavailable) {
+        Map<String, Entry<T>> entries = new HashMap<>();
+        List<CacheStore> current = keys.stream().map(snapshot::store).toList();
+        try {
+            if (snapshot.generations().isAged()) {
+                snapshot.generations().fetch();
+            }
+            snapshot.tagging().awaitRefresh();
+            Object[] replies = BulkFetch.of(
+                    snapshot,
+                    ReadFrom.Primary,
+                    current.stream().map(CacheStore::valueKey).toList());
+            for (int i = 0; i < replies.length; i++) {
+                if (replies[i] instanceof RedisUnavailableException) {
+                    onUnavailable.accept(keys.get(i));
+                    continue;
+                }
+                Decoded<T> value = snapshot.decodeAnyAge(current.get(i), (List<byte[]>) replies[i]);
+                if (value != null) {
+                    entries.put(keys.get(i), new Entry<>((List<byte[]>) replies[i], value));
+                }
+            }
+        } catch (RedisUnavailableException e) {
+            keys.stream().filter(key -> !entries.containsKey(key)).forEach(onUnavailable);
+        }
+        return entries;
+    }
 }

@@ -105,7 +105,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         }
         Generations generations =
                 sameLocation ? previous.generations() : workers.generations(redis, policy.keyPrefix(), name);
-        generations.useTags(policy.hasTags());
+        generations.follow(policy);
         TagLog tagLog = policy.hasTags() ? workers.tagLogs().of(redis, policy.keyPrefix()) : null;
         NearCache<T> near = sameLocation
                         && Objects.equals(previous.tagging().log(), tagLog)

@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryReads;
@@ -30,13 +31,11 @@ final class Generations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
     private static final Script NEXT = Script.load("cache_generation");
+    private static final Script CHECK = Script.load("cache_generation_check");
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
     private static final Duration LONGEST_KEPT = Duration.ofDays(30);
-    /** Without a generation in Redis, mostly because the whole cache was never invalidated. */
+    /** Both keys are checked this often, so that Redis is unlikely to evict both in between. */
     private static final Duration MAX_AGE_OF_COPY = Duration.ofSeconds(10);
-
-    private static final String NEW = "";
-    private static final String NOWHERE = "";
 
     private final RedisConnection redis;
     private final String key;
@@ -48,6 +47,9 @@ final class Generations {
     private volatile long copyCheckedAt = System.nanoTime() - MAX_AGE_OF_COPY.toNanos();
     private volatile Duration kept = LONGEST_KEPT;
     private volatile boolean usesTags;
+    private volatile boolean mayPurge;
+    /** What a Redis that evicts holds until the first purge, see {@code cache_generation_check.lua}; otherwise 0. */
+    private volatile long placeholder;
     /** The last generation that applies only to readers without tags, see {@code cache_tags_generation.lua}. */
     private volatile long withoutTags;
 
@@ -79,9 +81,10 @@ final class Generations {
         }
     }
 
-    /** Sets whether the cache has tags. If so, generations that an invalidation of tags has started do not apply. */
-    void useTags(boolean enabled) {
-        usesTags = enabled;
+    /** Applies a policy. With tags, generations that an invalidation of tags has started do not apply. */
+    void follow(CacheEntry policy) {
+        usesTags = policy.hasTags();
+        mayPurge = !policy.holdsOnlyCopy();
     }
 
     /** Returns the last known generation of readers without tags. */
@@ -173,21 +176,17 @@ final class Generations {
      */
     void next(Duration ttl, String channel, String message) {
         kept = ttl.multipliedBy(2).plus(LONGEST_LOAD);
-        publish(channel, message, NEW);
+        observe((Long) redis.eval(publishCall(channel, message), Repeat.SAFE));
     }
 
     /** As {@link #next(Duration, String, String)}, for callers that hold no thread. */
     CompletableFuture<Void> next(AsyncCalls calls, Duration ttl, String channel, String message) {
         kept = ttl.multipliedBy(2).plus(LONGEST_LOAD);
-        return calls.eval(redis, publishCall(channel, message, NEW), Repeat.SAFE)
+        return calls.eval(redis, publishCall(channel, message), Repeat.SAFE)
                 .thenAccept(generation -> observe((Long) generation));
     }
 
-    private void publish(String channel, String message, String generation) {
-        observe((Long) redis.eval(publishCall(channel, message, generation), Repeat.SAFE));
-    }
-
-    private ScriptCall publishCall(String channel, String message, String generation) {
+    private ScriptCall publishCall(String channel, String message) {
         return new ScriptCall(
                 NEXT,
                 List.of(key, copyKey),
@@ -195,7 +194,7 @@ final class Generations {
                         ScriptValues.bytes(kept.toMillis()),
                         ScriptValues.bytes(channel),
                         ScriptValues.bytes(message),
-                        ScriptValues.bytes(generation)),
+                        ScriptValues.bytes("")),
                 null);
     }
 
@@ -206,50 +205,61 @@ final class Generations {
     }
 
     private void update(byte[] stored, long checked) {
+        boolean due = checked - copyCheckedAt >= MAX_AGE_OF_COPY.toNanos();
+        long found = stored == null ? 0 : number(stored);
         if (stored != null && isOnlyWithoutTags(stored[0])) {
-            updateFromCopy(number(stored), checked);
+            // An invalidation of tags may have overwritten a generation that this process has not seen.
+            if ((found == withoutTags && !due) || check(checked)) {
+                withoutTags = found;
+                checkedAt = checked;
+            }
             return;
         }
+        observe(found);
+        // Redis has lost a generation: by eviction, in a failover, or because an older library has restored an older
+        // one.
+        boolean lost = found != known() && (found <= 0 || checked - raisedAt > 0);
+        // A generation that is only for readers without tags must not reach the copy.
+        if (lost || (due && (stored == null || stored[0] != '0'))) {
+            check(checked);
+        }
         checkedAt = checked;
-        if (stored != null) {
-            observe(number(stored));
-            if (number(stored) < current() && checked - raisedAt > 0) {
-                // Redis has lost a purge: in a failover, or because an instance that missed it has restored the evicted
-                // key.
-                restore();
-            }
-        } else if (current() > 0 || checked - copyCheckedAt >= MAX_AGE_OF_COPY.toNanos()) {
-            copyCheckedAt = checked;
-            restore();
-        }
     }
 
-    /** An invalidation of tags may have overwritten a generation that this process has not seen. The copy still has it. */
-    private void updateFromCopy(long stored, long checked) {
+    private long known() {
+        return current() > 0 ? current() : placeholder;
+    }
+
+    /** Compares both keys with what this process knows, and repairs them. Returns false if Redis is unavailable. */
+    private boolean check(long checked) {
+        copyCheckedAt = checked;
+        List<byte[]> arguments = List.of(
+                ScriptValues.bytes(kept.toMillis()),
+                ScriptValues.bytes(known()),
+                ScriptValues.bytes(mayPurge ? 1 : 0),
+                ScriptValues.bytes(withoutTags));
         try {
-            if (stored != withoutTags) {
-                byte[] copy = redis.get(copyKey);
-                observe(copy == null ? stored : number(copy));
-                withoutTags = stored;
-            }
-            checkedAt = checked;
+            long generation =
+                    (Long) redis.eval(new ScriptCall(CHECK, List.of(key, copyKey), arguments, null), Repeat.READ);
+            observe(generation);
+            placeholder = Math.min(0, generation);
+            return true;
         } catch (RedisUnavailableException e) {
-            LOG.debug("could not read the cache generation {}", copyKey, e);
+            LOG.debug("could not check the cache generation {}", key, e);
+            observeCopy();
+            return false;
         }
     }
 
-    /** Restores a generation that Redis has evicted; there may never have been one. */
-    private void restore() {
+    /** Redis may have rejected only the repair. */
+    private void observeCopy() {
         try {
             byte[] copy = redis.get(copyKey);
             if (copy != null) {
                 observe(number(copy));
             }
-            if (current() > 0) {
-                publish(NOWHERE, NOWHERE, Long.toString(current()));
-            }
         } catch (RedisUnavailableException e) {
-            LOG.debug("could not restore the cache generation {}", key, e);
+            LOG.debug("could not read the cache generation {}", copyKey, e);
         }
     }
 

@@ -1,11 +1,10 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.document.CacheEntry.ReadFrom;
-import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
@@ -39,12 +38,14 @@ final class Miss<T> {
     private List<byte[]> staleParts;
 
     /** Why the request for the lease has failed, in a cache with {@code staleIfError}; otherwise null. */
-private RedisUnavailableException leaseFailure;
+    private RedisUnavailableException leaseFailure;
 
-/** How a miss continues: with a result, with a turn, or without either with a {@link Miss#read} of the stale value. */
-record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {
-boolean reads() { return result == null && turn == null; }
-}
+    /** How a miss continues: with a result, with a turn, or without either with a {@link Miss#read} of the stale value. */
+    record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {
+        boolean reads() {
+            return result == null && turn == null;
+        }
+    }
 
     Miss(Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller) {
         this.origin = origin;
@@ -71,43 +72,55 @@ boolean reads() { return result == null && turn == null; }
             return alone();
         }
         nextAttempt();
-return snapshot.policy().staleIfError() != null && stale().isPaused() ? new Next<>(null, null) : joinAskers();
-}
+        return snapshot.policy().staleIfError() != null && stale().isPaused() ? new Next<>(null, null) : joinAskers();
+    }
 
-private Next<T> joinAskers() {
-leaseFailure = null;
-return new Next<>(null, origin.loads().join(key, caller, true, this::countDelay)); }
+    private Next<T> joinAskers() {
+        leaseFailure = null;
+        return new Next<>(null, origin.loads().join(key, caller, true, this::countDelay));
+    }
 
-/** Redis may still answer reads, so a stale value remains usable. */
-private Next<T> withoutLease(RedisUnavailableException cause) {
-if (snapshot.policy().staleIfError() == null || granted) { return withoutRedis(cause); }
-leaseFailure = cause;
-// Redis may still grant the failed request, after an invalidation. The next load must not store under that lease.
-lease = LeasedLoad.of(snapshot, key);
-return new Next<>(null, null);
-}
+    /** Redis may still answer reads, so a stale value remains usable. */
+    private Next<T> withoutLease(RedisUnavailableException cause) {
+        if (snapshot.policy().staleIfError() == null || granted) {
+            return withoutRedis(cause);
+        }
+        leaseFailure = cause;
+        // Redis may still grant the failed request, after an invalidation. The next load must not store under that
+        // lease.
+        lease = LeasedLoad.of(snapshot, key);
+        return new Next<>(null, null);
+    }
 
-/** @param redis gives the entry, or throws the failure of its read */
-Next<T> read(Supplier<List<byte[]>> redis) {
-List<byte[]> parts;
-Decoded<T> found;
-try {
-parts = redis.get();
-found = snapshot.decodeAnyAge(lease.store(), parts);
-} catch (RedisUnavailableException e) { return withoutRedis(e); }
-if (found == null) { return leaseFailure == null ? joinAskers() : withoutRedis(leaseFailure); }
-if (leaseFailure == null || !snapshot.isStale(found.metadata()) || !stale().beginWithoutLease()) {
-return new Next<>(hit(found), null);
-}
-staleParts = parts;
-lease = lease.reloading(parts);
-return new Next<>(null, origin.loads().join(key, caller, false, null));
-}
+    /** @param redis gives the entry, or throws the failure of its read */
+    Next<T> read(Supplier<List<byte[]>> redis) {
+        List<byte[]> parts;
+        Decoded<T> found;
+        try {
+            parts = redis.get();
+            found = snapshot.decodeAnyAge(lease.store(), parts);
+        } catch (RedisUnavailableException e) {
+            return withoutRedis(e);
+        }
+        if (found == null) {
+            return leaseFailure == null ? joinAskers() : withoutRedis(leaseFailure);
+        }
+        if (leaseFailure == null || !snapshot.isStale(found.metadata()) || !stale().beginWithoutLease()) {
+            return new Next<>(hit(found), null);
+        }
+        staleParts = parts;
+        lease = lease.reloading(parts);
+        return new Next<>(null, origin.loads().join(key, caller, false, null));
+    }
 
-Next<T> read() { return read(() -> snapshot.read(lease.store(), ReadFrom.Primary)); }
+    Next<T> read() {
+        return read(() -> snapshot.read(lease.store(), ReadFrom.Primary));
+    }
 
-/** Returns whether a load that had to wait asks for its lease again. */
-boolean renews() { return lease != null && leaseFailure == null; }
+    /** Returns whether a load that had to wait asks for its lease again. */
+    boolean renews() {
+        return lease != null && leaseFailure == null;
+    }
 
     /** Continues as the policy says for a Redis that is unavailable. */
     Next<T> withoutRedis(RedisUnavailableException cause) {
@@ -143,15 +156,15 @@ boolean renews() { return lease != null && leaseFailure == null; }
     /** Begins the wait, and asks Redis in the caller's thread unless another caller does. */
     Next<T> joinAndAsk() {
         Next<T> next = join();
-// The second request replaces a stale value.
-next = askIfDue(next.reads() ? read() : next);
-next = reloads() ? askIfDue(next) : next;
-return next.reads() ? read() : next;
-}
+        // The second request replaces a stale value.
+        next = askIfDue(next.reads() ? read() : next);
+        next = reloads() ? askIfDue(next) : next;
+        return next.reads() ? read() : next;
+    }
 
-private Next<T> askIfDue(Next<T> next) {
-return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
-}
+    private Next<T> askIfDue(Next<T> next) {
+        return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
+    }
 
     Next<T> ask(Turn.Ask ask) {
         return asked(ask, () -> nextAttempt().tryAcquire());
@@ -165,7 +178,8 @@ return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ?
             reply = redis.get();
             found = decode(reply);
         } catch (RedisUnavailableException e) {
-            ask.finish(Thread.currentThread().isInterrupted() ? null : new Turn.Unavailable(e)); return withoutLease(e);
+            ask.finish(Thread.currentThread().isInterrupted() ? null : new Turn.Unavailable(e));
+            return withoutLease(e);
         } catch (Throwable e) {
             ask.finish(null);
             throw e;
@@ -249,7 +263,9 @@ return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ?
         }
     }
 
-Turn await(CompletableFuture<Turn> turn) { return origin.loads().await(turn, caller); }
+    Turn await(CompletableFuture<Turn> turn) {
+        return origin.loads().await(turn, caller);
+    }
 
     boolean reloads() {
         return staleParts != null;
@@ -270,14 +286,21 @@ Turn await(CompletableFuture<Turn> turn) { return origin.loads().await(turn, cal
 
     /** Reports the loader's exception before its slot is freed. Returns whether it is an answer that removes the value. */
     boolean failed(Throwable failure) {
-        if (!reloads()) { return false; } stale().failed(failure); return lease != null && stale().isAnswer(failure);
+        if (!reloads()) {
+            return false;
+        }
+        stale().failed(failure);
+        return lease != null && stale().isAnswer(failure);
     }
 
     Lookup<T> loaded(T value) {
         return new Lookup<>(value, granted ? Lookup.Source.LOADED : Lookup.Source.BYPASS);
     }
 
-    void share(Load load, T value, boolean cached) { if (reloads() && leaseFailure != null) { stale().loadedWithoutLease(); }
+    void share(Load load, T value, boolean cached) {
+        if (reloads() && leaseFailure != null) {
+            stale().loadedWithoutLease();
+        }
         load.share(same -> SharedValue.of(snapshot, key, value, cached));
     }
 

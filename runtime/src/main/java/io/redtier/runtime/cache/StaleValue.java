@@ -1,12 +1,12 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
-import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Load;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,13 +30,15 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
         CacheLoads loads = snapshot.origin().loads();
         long now = snapshot.clock().millis();
         return snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
-                && (loads.superseded().contains(key, now) || loads.pauses().tryBegin(key, now, snapshot.lease().toMillis()));
+                && (loads.superseded().contains(key, now)
+                        || loads.pauses().tryBegin(key, now, snapshot.lease().toMillis()));
     }
 
     /** Ends a successful reload that had no lease. */
     void loadedWithoutLease() {
         CacheLoads loads = snapshot.origin().loads();
-        loads.superseded().begin(key, snapshot.clock().millis(), snapshot.lease().toMillis());
+        loads.superseded()
+                .begin(key, snapshot.clock().millis(), snapshot.lease().toMillis());
         loads.pauses().end(key);
     }
 
@@ -45,7 +47,7 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
         if (replaces(failure)) {
             LOG.debug("cache \"{}\" could not reload a stale value", snapshot.name(), failure);
             snapshot.meters().count(CacheMeters.Event.REFRESH_FAILED);
-snapshot.origin().loads().superseded().end(key);
+            snapshot.origin().loads().superseded().end(key);
             snapshot.origin()
                     .loads()
                     .pauses()
@@ -98,24 +100,30 @@ snapshot.origin().loads().superseded().end(key);
     /** As {@link #read()}, without blocking. */
     CompletableFuture<Lookup<T>> read(AsyncOperations operations) {
         CacheStore store = beginRead();
-return fetch(operations, store).thenApply(parts -> serve(store, parts))
+        return fetch(operations, store)
+                .thenApply(parts -> serve(store, parts))
                 .exceptionally(unavailable -> snapshot.stale(key));
     }
 
     /** Reads the entry from the primary without blocking. */
-CompletableFuture<List<byte[]>> fetch(AsyncOperations operations, CacheStore store) {
-return snapshot.refresh(operations, ReadFrom.Primary).thenCombine(operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()), (refreshed, parts) -> parts);
-}
+    CompletableFuture<List<byte[]>> fetch(AsyncOperations operations, CacheStore store) {
+        return snapshot.refresh(operations, ReadFrom.Primary)
+                .thenCombine(
+                        operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()),
+                        (refreshed, parts) -> parts);
+    }
 
-private CacheStore beginRead() {
-expireVersion(snapshot);
-return snapshot.store(key);
-}
+    private CacheStore beginRead() {
+        expireVersion(snapshot);
+        return snapshot.store(key);
+    }
 
-/** Makes the next read learn of all purges and invalidated tags. */
-static void expireVersion(CacheSnapshot<?> snapshot) { snapshot.generations().expire();
+    /** Makes the next read learn of all purges and invalidated tags. */
+    static void expireVersion(CacheSnapshot<?> snapshot) {
+        snapshot.generations().expire();
         if (snapshot.tagging().isEnabled()) {
-            snapshot.tagging().log().expire(); }
+            snapshot.tagging().log().expire();
+        }
     }
 
     private Lookup<T> serve(CacheStore store, List<byte[]> parts) {

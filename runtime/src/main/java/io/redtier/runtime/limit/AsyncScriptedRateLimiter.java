@@ -7,12 +7,9 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.limit.LimitCall.Mode;
-import io.redtier.runtime.limit.LimitDecider.Place;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -128,8 +125,12 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
 
     @Override
     public CompletionStage<Boolean> refund(Decision decision) {
-return operations.run(() -> decider.permits().releaseAsync(decision.limits()).thenCombine(decider.refunds().refundAsync(limiter.active(), decision.limits()), (released, refunded) -> {
-decider.memory().refunded(decision.limits());
-return released && refunded; }));
-}
+        return operations.run(() -> decider.permits()
+                .releaseAsync(decision.limits())
+                .thenCombine(
+                        decider.refunds().refundAsync(limiter.active(), decision.limits()), (released, refunded) -> {
+                            decider.memory().refunded(decision.limits());
+                            return released && refunded;
+                        }));
+    }
 }

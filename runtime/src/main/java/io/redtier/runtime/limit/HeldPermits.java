@@ -90,7 +90,7 @@ final class HeldPermits implements AutoCloseable {
     }
 
     /** @param renewals is shut down when this object is closed */
-HeldPermits(PolicyStore policies, AsyncOperations operations, Time time, ScheduledExecutorService renewals) {
+    HeldPermits(PolicyStore policies, AsyncOperations operations, Time time, ScheduledExecutorService renewals) {
         this.policies = policies;
         this.operations = operations;
         this.time = time;

@@ -1,7 +1,5 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.redis.ScheduledCalls;
-import java.util.concurrent.ScheduledExecutorService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RedisUnavailableException;
@@ -13,6 +11,7 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
  */
 final class LimitDecider {
     private static final Logger LOG = LoggerFactory.getLogger(LimitDecider.class);
-private static final int BACKGROUND_THREADS = 4;
+    private static final int BACKGROUND_THREADS = 4;
 
     private final PolicyStore policies;
-    
+
     private final AsyncOperations operations;
     private final HeldPermits permits;
     private final LocalFallbackLimiter fallback;
     private final ResponseCosts costs;
- private final Refunds refunds;
+    private final Refunds refunds;
     private final InMemoryDecisions memory;
 
     /** The limits that are decided together: those on one Redis whose keys share a slot. */
@@ -51,13 +51,17 @@ private static final int BACKGROUND_THREADS = 4;
             Time time,
             InMemoryDecisions memory) {
         this.policies = policies;
-                this.operations = operations;
+        this.operations = operations;
         this.memory = memory;
         ScheduledExecutorService background = time.scheduler("redtier-permit-renewal", BACKGROUND_THREADS);
-this.permits = new HeldPermits(policies, operations, time, background);
+        this.permits = new HeldPermits(policies, operations, time, background);
         this.fallback = new LocalFallbackLimiter(time::nanoTime, permits::count);
         this.costs = new ResponseCosts(policies, prepared, fallback, operations, meters);
-this.refunds = new Refunds(prepared, fallback, operations, new OverdueRefunds(policies, new ScheduledCalls(time, background), time));
+        this.refunds = new Refunds(
+                prepared,
+                fallback,
+                operations,
+                new OverdueRefunds(policies, new ScheduledCalls(time, background), time));
     }
 
     AsyncOperations operations() {
@@ -68,7 +72,9 @@ this.refunds = new Refunds(prepared, fallback, operations, new OverdueRefunds(po
         return permits;
     }
 
-Refunds refunds() { return refunds; }
+    Refunds refunds() {
+        return refunds;
+    }
 
     ResponseCosts costs() {
         return costs;
@@ -117,7 +123,7 @@ Refunds refunds() { return refunds; }
                 permits.hold(call);
             }
             refunds.answered(call, answer);
-return new Decision(answer.within() || answer.isShadow(), false, List.of(answer));
+            return new Decision(answer.within() || answer.isShadow(), false, List.of(answer));
         } catch (RedisUnavailableException e) {
             List<Decision.Limit> answers = withoutRedis(call.policy().cluster(), List.of(call), mode, e);
             return new Decision(!rejects(answers), true, answers);
@@ -194,7 +200,9 @@ return new Decision(answer.within() || answer.isShadow(), false, List.of(answer)
             more = withoutRedis(request.cluster(), asked, mode, e);
         } else {
             more = holding(asked, LimitCall.answers(mode, asked, (byte[]) reply));
-for (int i = 0; i < asked.size(); i++) { refunds.answered(asked.get(i), more.get(i)); }
+            for (int i = 0; i < asked.size(); i++) {
+                refunds.answered(asked.get(i), more.get(i));
+            }
         }
         List<Decision.Limit> answers = request.answers();
         boolean rejected = rejects(more);
@@ -219,14 +227,17 @@ for (int i = 0; i < asked.size(); i++) { refunds.answered(asked.get(i), more.get
         LOG.debug("Redis is unavailable, so rate limits are decided locally", cause);
         int instances = policies.instances(cluster);
         List<Decision.Limit> answers;
-// The next local decision must see the permits of this one.
-synchronized (fallback) {
-answers = holding(calls, fallback.decide(calls, instances, mode == Mode.COUNT)); }
-if (mode == Mode.COUNT && RedisConnection.mayHaveRun(cause)) {
-refunds.unanswered(calls, answers);
-if (rejects(answers)) { answers.forEach(refunds::refundUnconfirmed); }
-}
-return answers;
+        // The next local decision must see the permits of this one.
+        synchronized (fallback) {
+            answers = holding(calls, fallback.decide(calls, instances, mode == Mode.COUNT));
+        }
+        if (mode == Mode.COUNT && RedisConnection.mayHaveRun(cause)) {
+            refunds.unanswered(calls, answers);
+            if (rejects(answers)) {
+                answers.forEach(refunds::refundUnconfirmed);
+            }
+        }
+        return answers;
     }
 
     private static boolean rejects(List<Decision.Limit> limits) {
@@ -241,12 +252,12 @@ return answers;
     /** Refunds a request to the limits that counted it and still count in the same place, and releases its permits. */
     boolean refund(ActivePolicy active, List<Decision.Limit> limits) {
         boolean all = permits.release(limits);
-all &= refunds.refund(active, limits);
+        all &= refunds.refund(active, limits);
         memory.refunded(limits);
         return all;
     }
 
-static Map<Place, List<LimitCall>> byPlace(ActivePolicy active, List<LimitCall> calls) {
+    static Map<Place, List<LimitCall>> byPlace(ActivePolicy active, List<LimitCall> calls) {
         Map<Place, List<LimitCall>> byPlace = new LinkedHashMap<>();
         for (LimitCall call : calls) {
             String cluster = call.policy().cluster();
@@ -266,6 +277,8 @@ static Map<Place, List<LimitCall>> byPlace(ActivePolicy active, List<LimitCall> 
     }
 
     private static byte[] ask(RedisConnection redis, List<LimitCall> calls, Mode mode) {
-        return (byte[]) redis.eval(mode == Mode.COUNT ? LimitCall.count(calls) : LimitCall.of(mode, calls), mode == Mode.PEEK ? Repeat.SAFE : Repeat.UNSAFE);
+        return (byte[]) redis.eval(
+                mode == Mode.COUNT ? LimitCall.count(calls) : LimitCall.of(mode, calls),
+                mode == Mode.PEEK ? Repeat.SAFE : Repeat.UNSAFE);
     }
 }

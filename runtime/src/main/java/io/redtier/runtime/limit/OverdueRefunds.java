@@ -21,7 +21,8 @@ final class OverdueRefunds {
     private static final Logger LOG = LoggerFactory.getLogger(OverdueRefunds.class);
 
     private static final int BYTES_PER_REFUND = 500;
-    private static final long MAX_REFUNDS = Math.min(100_000, Runtime.getRuntime().maxMemory() / 32 / BYTES_PER_REFUND);
+    private static final long MAX_REFUNDS =
+            Math.min(100_000, Runtime.getRuntime().maxMemory() / 32 / BYTES_PER_REFUND);
     private static final int MAX_PER_CHECK = 16;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     /** The longest TTL of a record in {@code limits_refundable.lua}. */
@@ -75,7 +76,8 @@ final class OverdueRefunds {
     private synchronized void remove(LimitCall check) {
         size--;
         warned &= size > 0;
-        byCounter.computeIfPresent(counter(check), (key, ids) -> ids.remove(check.place()) && ids.isEmpty() ? null : ids);
+        byCounter.computeIfPresent(
+                counter(check), (key, ids) -> ids.remove(check.place()) && ids.isEmpty() ? null : ids);
     }
 
     private void schedule(LimitCall check, long since) {

@@ -40,7 +40,11 @@ final class Refunds {
 
     private record Refund(RedisConnection redis, ScriptCall call, Runnable onFailure) {}
 
-    Refunds(PreparedLimits prepared, LocalFallbackLimiter fallback, AsyncOperations operations, OverdueRefunds overdue) {
+    Refunds(
+            PreparedLimits prepared,
+            LocalFallbackLimiter fallback,
+            AsyncOperations operations,
+            OverdueRefunds overdue) {
         this.prepared = prepared;
         this.fallback = fallback;
         this.operations = operations;
@@ -132,7 +136,8 @@ final class Refunds {
         List<LimitCall> withoutId = new ArrayList<>();
         for (Decision.Limit answer : answers) {
             refundUnconfirmed(answer);
-            PreparedLimit current = answer.counted() && !answer.holdsPermit() ? prepared.counting(active, answer) : null;
+            PreparedLimit current =
+                    answer.counted() && !answer.holdsPermit() ? prepared.counting(active, answer) : null;
             if (current == null) {
                 continue;
             }

@@ -271,7 +271,9 @@ public final class ScriptedRateLimiter implements RateLimiter {
     @Override
     public Optional<AdmittedRequest> track(Decision decision) {
         for (Decision.Limit limit : decision.limits()) {
-            if (limit.holdsPermit() || ResponseCosts.applies(decision, limit) || decider.refunds().awaitsStatus(limit)) {
+            if (limit.holdsPermit()
+                    || ResponseCosts.applies(decision, limit)
+                    || decider.refunds().awaitsStatus(limit)) {
                 return Optional.of(new TrackedRequest(decision, this, time));
             }
         }
@@ -307,7 +309,10 @@ public final class ScriptedRateLimiter implements RateLimiter {
             if (calls.get(i).limit().isConcurrency() && takesPermits) {
                 calls.set(i, withPermit(calls.get(i)));
             } else if (calls.get(i).limit().isConcurrency()) {
-                calls.remove(i); } else if (!calls.get(i).policy().when().statuses().isEmpty()) { calls.set(i, decider.refunds().withRequestId(calls.get(i))); }
+                calls.remove(i);
+            } else if (!calls.get(i).policy().when().statuses().isEmpty()) {
+                calls.set(i, decider.refunds().withRequestId(calls.get(i)));
+            }
         }
         return calls;
     }

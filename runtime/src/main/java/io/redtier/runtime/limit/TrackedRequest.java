@@ -39,14 +39,16 @@ final class TrackedRequest implements AdmittedRequest {
             return;
         }
         responded = true;
-Refunds refunds = limiter.decider().refunds();
-for (Decision.Limit limit : decision.limits()) {
-if (!refunds.awaitsStatus(limit)) { continue; }
-if (limit.policy().when().statuses().contains(status)) {
-pending = CompletableFuture.allOf(pending, refunds.keep(limiter.active(), limit));
-} else if (isRefilled(limit)) {
-refunds.refundUnconfirmed(limit);
-} else {
+        Refunds refunds = limiter.decider().refunds();
+        for (Decision.Limit limit : decision.limits()) {
+            if (!refunds.awaitsStatus(limit)) {
+                continue;
+            }
+            if (limit.policy().when().statuses().contains(status)) {
+                pending = CompletableFuture.allOf(pending, refunds.keep(limiter.active(), limit));
+            } else if (isRefilled(limit)) {
+                refunds.refundUnconfirmed(limit);
+            } else {
                 CompletionStage<Boolean> refund = new AsyncScriptedRateLimiter(limiter)
                         .refund(new Decision(true, decision.degraded(), List.of(limit)));
                 pending = CompletableFuture.allOf(

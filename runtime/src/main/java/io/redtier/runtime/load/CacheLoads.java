@@ -27,7 +27,7 @@ public final class CacheLoads {
     private final LoadGate gate;
     private final KeyLoads keys;
     private final RetryPauses pauses = new RetryPauses();
-private final RetryPauses superseded = new RetryPauses();
+    private final RetryPauses superseded = new RetryPauses();
 
     /** @param policy gives the cache's current policy; null if there is none */
     public CacheLoads(String cache, Supplier<CacheEntry> policy) {
@@ -44,10 +44,13 @@ private final RetryPauses superseded = new RetryPauses();
     }
 
     public RetryPauses pauses() {
-        return pauses; }
+        return pauses;
+    }
 
-/** Returns the keys for which this process has loaded a newer value than the stale value, but could not store it. */
-public RetryPauses superseded() { return superseded; }
+    /** Returns the keys for which this process has loaded a newer value than the stale value, but could not store it. */
+    public RetryPauses superseded() {
+        return superseded;
+    }
 
     /** Returns whether the policy has a {@code loadLimit}. */
     public boolean isLimited() {

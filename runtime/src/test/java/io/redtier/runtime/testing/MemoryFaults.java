@@ -33,12 +33,27 @@ public final class MemoryFaults implements AutoCloseable {
 
     /** Redis loses random keys of every kind, as with {@code allkeys-random}. */
     public static MemoryFaults evicting(RedisServers.Server server) {
+        try (Jedis redis = server.connect()) {
+            allowEviction(redis);
+        }
         return new MemoryFaults(server, 5, (redis, random) -> {
             byte[] key = redis.randomBinaryKey();
             if (key != null) {
                 redis.del(key);
             }
         });
+    }
+
+    /** Gives Redis a policy that evicts, and so much memory that only the test removes keys. */
+    public static void allowEviction(Jedis redis) {
+        redis.configSet("maxmemory-policy", "allkeys-random");
+        limit(redis, 1L << 32);
+    }
+
+    /** Restores the default memory settings. */
+    public static void reset(Jedis redis) {
+        limit(redis, 0);
+        redis.configSet("maxmemory-policy", "noeviction");
     }
 
     public static long used(Jedis redis) {
@@ -59,7 +74,7 @@ public final class MemoryFaults implements AutoCloseable {
     @Override
     public void close() {
         boolean failed = !running.cancel(false);
-        CompletableFuture.runAsync(() -> limit(redis, 0), thread).join();
+        CompletableFuture.runAsync(() -> reset(redis), thread).join();
         redis.close();
         thread.shutdown();
         if (failed) {
