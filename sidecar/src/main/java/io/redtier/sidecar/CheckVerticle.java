@@ -64,7 +64,7 @@ final class CheckVerticle extends AbstractVerticle {
         grpc = server(
                 LoadShedding.limitResets(new HttpServerOptions())
                         .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)),
-                new RateLimitCalls(checker, statistics, spans));
+                new RateLimitCalls(checker, statistics, spans, shedding::recordLoss));
         // Vert.x would share one server between equal ports, and takes a negative port for a distinct free one.
         Future.all(
                         Listeners.listen(http, config.httpPort() == 0 ? -1 : config.httpPort(), config.listenHost()),
@@ -84,6 +84,7 @@ final class CheckVerticle extends AbstractVerticle {
                         .setIdleTimeoutUnit(TimeUnit.MINUTES)
                         .setPerMessageWebSocketCompressionSupported(false)
                         .setPerFrameWebSocketCompressionSupported(false)
+                        .setTcpKeepAlive(true)
                         .setReuseAddress(true))
                 .connectionHandler(shedding::accept)
                 .requestHandler(shedding.admitting(

@@ -22,6 +22,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import java.time.Duration;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -101,7 +102,7 @@ public final class RateLimitService implements AutoCloseable {
                 new DeploymentOptions().setInstances(EventLoops.count())));
         // The service has no preStop hook, so a token that nobody knows keeps other pods from draining it.
         management = EventLoops.await(Listeners.listen(
-                vertx.createHttpServer()
+                vertx.createHttpServer(new HttpServerOptions().setTcpKeepAlive(true))
                         .requestHandler(new Management(
                                 redtier,
                                 meters,

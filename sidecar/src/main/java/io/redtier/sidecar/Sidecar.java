@@ -25,6 +25,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -127,7 +128,7 @@ public final class Sidecar implements AutoCloseable {
             startProxy(eventLoops);
         }
         management = EventLoops.await(Listeners.listen(
-                vertx.createHttpServer()
+                vertx.createHttpServer(new HttpServerOptions().setTcpKeepAlive(true))
                         .requestHandler(new Management(
                                         redtier,
                                         meters,

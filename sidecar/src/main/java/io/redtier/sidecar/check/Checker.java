@@ -17,7 +17,6 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,6 +27,11 @@ import java.util.function.Supplier;
  */
 public final class Checker {
     private static final long LONGEST_STEP_MILLIS = 1_000;
+    /**
+     * One gRPC connection can bring 1,024 calls in a pass of the event loop. If a pass decided fewer, the backlog would grow
+     * however many other connections are shed.
+     */
+    private static final int MAX_BATCH = 512;
 
     private final Vertx vertx;
     private final WorkerExecutor workers;
@@ -57,7 +61,7 @@ public final class Checker {
         this.statistics = statistics;
         this.budget = budget;
         this.probes = probes;
-        this.batcher = new RequestBatcher<>(vertx, workers, this::decide, this::complete);
+        this.batcher = new RequestBatcher<>(vertx, workers, MAX_BATCH, this::decide, this::complete);
     }
 
     /**
@@ -132,14 +136,7 @@ public final class Checker {
     /** A 503 would let a flood pass a gateway that fails open. */
     private Verdict rejectOverloaded() {
         statistics.count(Result.REJECTED);
-        return new Verdict(
-                new Problem(
-                        "overloaded",
-                        "Too many requests",
-                        429,
-                        "too many requests are waiting for the rate limit service; try again in 1 s"),
-                Map.of("Retry-After", "1"),
-                Verdict.NO_TICKET);
+        return Verdict.OVERLOADED;
     }
 
     static RequestAttributes attributes(CheckedRequest request, GatewayClient client) {

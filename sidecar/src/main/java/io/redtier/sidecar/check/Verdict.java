@@ -18,6 +18,16 @@ public record Verdict(Problem problem, Map<String, String> headers, String ticke
 
     static final Verdict UNLIMITED = new Verdict(null, Map.of(), NO_TICKET);
 
+    /** Rejects a request whose check does not fit into the {@link CheckBudget}. */
+    public static final Verdict OVERLOADED = new Verdict(
+            new Problem(
+                    "overloaded",
+                    "Too many requests",
+                    429,
+                    "too many requests are waiting for the rate limit service; try again in 1 s"),
+            Map.of("Retry-After", "1"),
+            NO_TICKET);
+
     Verdict(Problem problem, Map<String, String> headers, String ticket) {
         this(problem, headers, ticket, null);
     }

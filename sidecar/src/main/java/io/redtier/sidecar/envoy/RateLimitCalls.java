@@ -33,8 +33,12 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
     private final Checker checker;
     private final CallStatistics statistics;
     private final RequestSpans spans;
+    private final Handler<HttpServerRequest> onOverload;
 
-    public RateLimitCalls(Checker checker, CallStatistics statistics, RequestSpans spans) {
+    /** @param onOverload gets each call that is rejected for lack of memory */
+    public RateLimitCalls(
+            Checker checker, CallStatistics statistics, RequestSpans spans, Handler<HttpServerRequest> onOverload) {
+        this.onOverload = onOverload;
         this.checker = checker;
         this.statistics = statistics;
         this.spans = spans;
@@ -78,6 +82,9 @@ public final class RateLimitCalls implements Handler<HttpServerRequest> {
             checker.check(request, response::closed)
                     .onComplete(
                             (Verdict verdict) -> {
+                                if (verdict.equals(Verdict.OVERLOADED)) {
+                                    onOverload.handle(received);
+                                }
                                 spans.decided(received, verdict.decision());
                                 reply(response, RateLimitMessages.write(verdict, call.descriptors(), grpcClient));
                             },

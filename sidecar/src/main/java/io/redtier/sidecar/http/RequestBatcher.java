@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class RequestBatcher<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBatcher.class);
     /** Bounds how long a request waits for the others, and what their results take in memory. */
-    private static final int MAX_BATCH = 32;
+    private static final int DEFAULT_MAX_BATCH = 32;
 
     private static final int MAX_IN_FLIGHT = 4;
     private static final long MAX_DELAY_MILLIS = 2;
@@ -37,6 +37,7 @@ public final class RequestBatcher<Q, A> {
 
     private final Vertx vertx;
     private final WorkerExecutor workers;
+    private final int maxBatch;
     private final Function<List<Q>, List<A>> work;
     private final BiConsumer<Q, A> then;
     private List<Q> waiting = new ArrayList<>();
@@ -56,6 +57,13 @@ public final class RequestBatcher<Q, A> {
      * @param then gets each request with its result, on the event loop; null: {@code work} failed
      */
     public RequestBatcher(Vertx vertx, WorkerExecutor workers, Function<List<Q>, List<A>> work, BiConsumer<Q, A> then) {
+        this(vertx, workers, DEFAULT_MAX_BATCH, work, then);
+    }
+
+    /** Creates a batcher for batches of up to {@code maxBatch} requests. A busy event loop completes only four in each pass. */
+    public RequestBatcher(
+            Vertx vertx, WorkerExecutor workers, int maxBatch, Function<List<Q>, List<A>> work, BiConsumer<Q, A> then) {
+        this.maxBatch = maxBatch;
         this.vertx = vertx;
         this.workers = workers;
         this.work = work;
@@ -108,7 +116,7 @@ public final class RequestBatcher<Q, A> {
             timer = NO_TIMER;
         }
         while (!waiting.isEmpty() && inFlight < MAX_IN_FLIGHT) {
-            List<Q> batch = new ArrayList<>(waiting.subList(0, Math.min(waiting.size(), MAX_BATCH)));
+            List<Q> batch = new ArrayList<>(waiting.subList(0, Math.min(waiting.size(), maxBatch)));
             waiting = new ArrayList<>(waiting.subList(batch.size(), waiting.size()));
             lastSize = batch.size();
             inFlight++;

@@ -178,16 +178,22 @@ public final class LoadShedding {
                 return;
             }
             recordShedRequest();
-            // Only the streams of a connection with a gate are in the total that losses are compared with.
-            if (channel.pipeline().get(Http2Gate.class) != null) {
-                pacerOf(channel.eventLoop()).requestLost();
-            }
+            recordLoss(request);
             onShed.handle(request);
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
             new Problem("overloaded", "Service Unavailable", 503, "Too many requests are in progress. Try again later.")
                     // A gateway would take the status 200 of a gRPC response for a successful check.
                     .answerAsJson(request);
         };
+    }
+
+    /** Takes a request that was rejected for lack of room as evidence of an overload. Runs on the request's event loop. */
+    public void recordLoss(HttpServerRequest request) {
+        Channel channel = ((ConnectionBase) request.connection()).channel();
+        // Only the streams of a connection with a gate are in the total that losses are compared with.
+        if (channel.pipeline().get(Http2Gate.class) != null) {
+            pacerOf(channel.eventLoop()).requestLost();
+        }
     }
 
     private Http2Pacer pacerOf(EventLoop loop) {
