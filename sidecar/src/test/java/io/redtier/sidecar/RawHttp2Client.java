@@ -62,8 +62,12 @@ public final class RawHttp2Client implements AutoCloseable {
     /** Starts requests, and cancels each. */
     public void abandon(int requests) {
         for (int i = 0; i < requests; i++) {
-            frame(Http2FrameTypes.RST_STREAM, 0, start(), CANCEL);
+            cancel(start());
         }
+    }
+
+    public void cancel(int stream) {
+        frame(Http2FrameTypes.RST_STREAM, 0, stream, CANCEL);
     }
 
     public boolean mustLeave() {

@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ApiWorld.patiently;
 
+import io.redtier.sidecar.config.SidecarConfig.AppProtocol;
 import io.redtier.testredis.RedisProcess;
 import java.io.IOException;
 import java.net.Socket;
@@ -33,6 +34,10 @@ final class SidecarProcess implements AutoCloseable {
     private final int managementPort;
 
     SidecarProcess(Path directory) throws IOException {
+        this(directory, AppProtocol.Http1);
+    }
+
+    SidecarProcess(Path directory, AppProtocol protocol) throws IOException {
         redis = RedisProcess.start(directory);
         Path log = directory.resolve("log");
         Files.writeString(directory.resolve("policies.json"), DOCUMENT.replace("REDIS", redis.address()));
@@ -51,6 +56,7 @@ final class SidecarProcess implements AutoCloseable {
                         "0",
                         "REDTIER_POLICY_DIR",
                         directory.toString()));
+        builder.environment().put("REDTIER_APP_PROTOCOL", protocol.name());
         process = builder.start();
         Matcher ports = patiently().until(() -> PORTS.matcher(Files.readString(log)), Matcher::find);
         apiPort = Integer.parseInt(ports.group(1));

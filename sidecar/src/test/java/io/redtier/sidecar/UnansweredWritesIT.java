@@ -136,6 +136,32 @@ class UnansweredWritesIT {
         assertThat(world.origin.asked("/list")).isOne();
     }
 
+    @Test
+    void aWriteThatIsResetAsItIsForwardedInvalidatesItsTags() throws Exception {
+        try (RawHttp2Client client = new RawHttp2Client(world.sidecar.port())) {
+            CompletableFuture<HttpServerRequest> received = new CompletableFuture<>();
+            // The write is forwarded before its reset is read only if a connection to the app is ready.
+            await().atMost(Duration.ofSeconds(30)).until(() -> {
+                world.origin.answer("/", request -> request.end()
+                        .onSuccess(end -> request.response().end()));
+                int first = client.finish(client.start());
+                client.flush();
+                await().until(() -> client.answered.contains(first));
+                world.origin.answer("/", received::complete);
+                client.cancel(client.finish(client.start()));
+                client.flush();
+                return received.copy()
+                                .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+                                .get()
+                        != null;
+            });
+            await().during(Duration.ofMillis(300)).until(() -> isHit("/list"));
+            assertThat(received.get().response().closed()).as("canceled").isFalse();
+            received.get().response().putHeader("Cache-Tag-Invalidate", "item").end();
+            await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/list"));
+        }
+    }
+
     private HttpServerRequest disconnectAfter(String request) throws Exception {
         CompletableFuture<HttpServerRequest> received = new CompletableFuture<>();
         world.origin.answer("/item", received::complete);

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.StreamResetException;
 import io.vertx.httpproxy.ProxyContext;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 
 /** How far a request got that the app has not answered. */
@@ -63,17 +62,9 @@ public enum Unanswered {
         }
         Future<?> received = context.get(RECEIVED, Future.class);
         if (received != null) {
-            return received.succeeded() && !wasCanceled(context, failure) ? APP_FAILED : ABANDONED;
+            return received.succeeded() && context.get(CANCELED, Boolean.class) == null ? APP_FAILED : ABANDONED;
         }
         HttpServerRequest request = context.request().proxiedRequest();
         return request.response().closed() || !request.isEnded() ? ABANDONED : APP_FAILED;
-    }
-
-    /** The proxy itself resets a request whose client leaves just as it is sent. Unlike the app's reset, that has a cause. */
-    private static boolean wasCanceled(ProxyContext context, Throwable failure) {
-        return context.get(CANCELED, Boolean.class) != null
-                || (failure instanceof StreamResetException
-                        && failure.getCause() != null
-                        && !(failure.getCause() instanceof ClosedChannelException));
     }
 }

@@ -43,7 +43,7 @@ final class AppProxy {
         this.connections = connections;
         this.streaming = new ResponseStreaming(vertx, admitted, stalled);
         this.corsHeaders = corsHeaders;
-        this.originClient = new OriginClient(connections, streaming, inFlight);
+        this.originClient = new OriginClient(connections, streaming, inFlight, stalled);
         this.webSockets = new WebSockets(connections.forUpgrades(), connections.address());
     }
 

@@ -12,7 +12,7 @@ import io.vertx.core.streams.WriteStream;
  * Counts a forwarded HTTP/2 response in the memory budget while its client does not read it. Flow control stalls such a stream
  * while its connection stays writable. For one event loop.
  */
-final class CountedStream implements WriteStream<Buffer> {
+final class CountedStream implements WriteStream<Buffer>, StalledConnections.Stream {
     /** The full queue of a paused response, and the last read from the app. */
     private static final int MAX_BYTES = 192 << 10;
     /** A stream of small messages queues less: at most one read, and about this many of its parts. */
@@ -72,7 +72,8 @@ final class CountedStream implements WriteStream<Buffer> {
     }
 
     /** Resumes the pipe, so that its queue is discarded. For any thread. */
-    void abortLater(Runnable onAbort) {
+    @Override
+    public void abortLater(Runnable onAbort) {
         eventLoop.runOnContext(later -> {
             onAbort.run();
             aborted = true;

@@ -109,12 +109,13 @@ public final class InFlightRequests {
     }
 
     /** Delays the shutdown until the app has answered a request whose client has left. Its invalidations run in the quiet period. */
-    void awaitWithoutClient(HttpServerRequest request, Future<?> answer, Runnable cancel) {
+    void awaitWithoutClient(HttpServerRequest request, long bodyBytes, Future<?> answer, Runnable cancel) {
         // The request also keeps its closed connection.
         long bytes = ConnectionMemory.BYTES + bytesOf(request.uri(), request.headers());
         memory.reserve(bytes);
         withoutClient.incrementAndGet();
-        abandoned.add(cancel, bytes);
+        // StalledConnections reserves the memory of a queued body.
+        abandoned.add(cancel, bytes + bodyBytes);
         answer.onComplete(done -> {
             abandoned.remove(cancel);
             lastNanos = System.nanoTime();

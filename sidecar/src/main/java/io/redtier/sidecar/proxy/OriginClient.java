@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.StreamResetException;
@@ -57,10 +56,16 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     private final RequestOptions toTheApp;
     private final ResponseStreaming streaming;
     private final InFlightRequests inFlight;
+    private final StalledConnections stalled;
     private String lastWarning;
     private long lastWarned;
 
-    OriginClient(AppConnections connections, ResponseStreaming streaming, InFlightRequests inFlight) {
+    OriginClient(
+            AppConnections connections,
+            ResponseStreaming streaming,
+            InFlightRequests inFlight,
+            StalledConnections stalled) {
+        this.stalled = stalled;
         this.inFlight = inFlight;
         this.connections = connections;
         this.toTheApp = new RequestOptions();
@@ -103,39 +108,53 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             }
             streaming.begin(clientRequest, request);
             Unanswered.markSent(context);
-            keepAfterDisconnect(context, request);
+            watchClient(context, request);
             HostAndPort host = clientRequest.authority();
             return Future.succeededFuture(host == null ? request : request.authority(host));
         });
     }
 
-    private void keepAfterDisconnect(ProxyContext context, HttpClientRequest request) {
+    /** The proxy is about to set a handler that resets the request when its client leaves. A write must never see that handler. */
+    private void watchClient(ProxyContext context, HttpClientRequest request) {
+        Body body = context.request().getBody();
+        Upload upload =
+                new Upload(request, body == null ? 0 : body.length(), stalled, () -> Unanswered.markCanceled(context));
+        if (body != null && body.stream() instanceof RequestBody stream) {
+            stream.sendThrough(upload, () -> keepAfterDisconnect(context, request, upload));
+        } else if (Unanswered.keptAfterDisconnect(context) != null) {
+            Vertx.currentContext().runOnContext(later -> keepAfterDisconnect(context, request, upload));
+        }
+    }
+
+    private void keepAfterDisconnect(ProxyContext context, HttpClientRequest request, Upload upload) {
+        HttpServerRequest client = context.request().proxiedRequest();
+        if (request.response().isComplete() || client.response().ended()) {
+            return;
+        }
         Duration kept = Unanswered.keptAfterDisconnect(context);
         if (kept == null) {
+            client.response().exceptionHandler(failure -> {
+                upload.cancel();
+                // Also frees the connection of a request that has sent nothing.
+                request.reset();
+            });
             return;
         }
         Context eventLoop = Vertx.currentContext();
-        HttpServerResponse client = context.request().proxiedRequest().response();
-        // Replaces the handler that the proxy is about to set, which resets the request at once.
-        eventLoop.runOnContext(later -> {
-            if (!request.response().isComplete() && !client.ended()) {
-                AtomicBoolean left = new AtomicBoolean();
-                client.exceptionHandler(failure -> {
-                    // A reset connection reports two failures.
-                    if (left.getAndSet(true)) {
-                        return;
-                    }
-                    Runnable cancel = () -> eventLoop.runOnContext(now -> {
-                        if (!request.response().isComplete()) {
-                            Unanswered.markCanceled(context);
-                            AppCodec.abort(request);
-                        }
-                    });
-                    inFlight.awaitWithoutClient(context.request().proxiedRequest(), request.response(), cancel);
-                    long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> cancel.run());
-                    request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
-                });
+        AtomicBoolean left = new AtomicBoolean();
+        client.response().exceptionHandler(failure -> {
+            // A reset connection reports two failures.
+            if (left.getAndSet(true)) {
+                return;
             }
+            Runnable cancel = () -> eventLoop.runOnContext(now -> {
+                if (!request.response().isComplete()) {
+                    upload.cancel();
+                }
+            });
+            inFlight.awaitWithoutClient(client, upload.bytes(), request.response(), cancel);
+            long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> cancel.run());
+            request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
         });
     }
 
@@ -172,6 +191,11 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             context.request().setBody(Body.body(new RequestBody(body.stream()), body.length()));
         }
         return send(context).recover(failure -> {
+            Body sent = context.request().getBody();
+            if (sent != null && sent.stream() instanceof RequestBody stream && stream.hasUnsentBytes()) {
+                // The sidecar itself may have closed the stalled connection.
+                Unanswered.markCanceled(context);
+            }
             if (!wasClosed(failure) || !isRetryable(clientRequest)) {
                 return failed(clientRequest, failure);
             }

@@ -19,6 +19,8 @@ import io.vertx.core.streams.impl.PipeImpl;
 final class RequestBody implements ReadStream<Buffer> {
     private final ReadStream<Buffer> body;
     private boolean clientFailed;
+    private Upload upload;
+    private Runnable onStart;
 
     RequestBody(ReadStream<Buffer> body) {
         this.body = body;
@@ -30,13 +32,29 @@ final class RequestBody implements ReadStream<Buffer> {
                 || request.headers().contains(HttpHeaders.CONTENT_TYPE);
     }
 
+    /** Sets where the body goes. {@code onStart} runs when the proxy has prepared the request, before any byte is sent. */
+    void sendThrough(Upload upload, Runnable onStart) {
+        this.upload = upload;
+        this.onStart = onStart;
+    }
+
+    boolean hasUnsentBytes() {
+        return upload != null && upload.hasUnsentBytes();
+    }
+
     @Override
     public Pipe<Buffer> pipe() {
         pause();
         return new PipeImpl<>(this) {
             @Override
             public void to(WriteStream<Buffer> app, Handler<AsyncResult<Void>> end) {
-                super.to(app, sent -> end.handle(clientFailed ? sent : Future.succeededFuture()));
+                onStart.run();
+                super.to(upload, sent -> {
+                    if (clientFailed && sent.failed()) {
+                        upload.cancel();
+                    }
+                    end.handle(clientFailed ? sent : Future.succeededFuture());
+                });
             }
         };
     }

@@ -31,6 +31,12 @@ final class StalledConnections {
     private int connections;
     private long reserved;
 
+    /** An HTTP/2 stream to a client or to the app. */
+    interface Stream {
+        /** Runs {@code onAbort} and aborts the stream, on its event loop. For any thread. */
+        void abortLater(Runnable onAbort);
+    }
+
     private record Stall(long bytes, Runnable abort) {}
 
     StalledConnections(int limit, MemoryBudget memory, Runnable onEviction) {
@@ -39,12 +45,15 @@ final class StalledConnections {
         this.onEviction = onEviction;
     }
 
+    /** Closes a connection past the handlers of Vert.x, which would wait until its buffer is flushed. */
+    static void closeUnflushed(Channel channel) {
+        channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
+    }
+
     void add(Channel channel) {
         if (channel.isActive()) {
-            // Bypasses the handlers of Vert.x, which would wait until the buffer is flushed.
-            Runnable close =
-                    () -> channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
-            makeRoomFor(channel, new Stall(BYTES, close)).forEach(this::evict);
+            makeRoomFor(channel, new Stall(BYTES, () -> closeUnflushed(channel)))
+                    .forEach(this::evict);
         }
     }
 
@@ -52,7 +61,7 @@ final class StalledConnections {
      * Counts an HTTP/2 stream, which only the budget limits. Returns false if it must be aborted, because streams stall faster
      * than the event loops can abort older ones.
      */
-    boolean tryAddStream(CountedStream stream, long bytes) {
+    boolean tryAddStream(Stream stream, long bytes) {
         if (aborting.get() >= MAX_ABORTING) {
             onEviction.run();
             return false;
