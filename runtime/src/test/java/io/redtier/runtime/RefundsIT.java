@@ -137,14 +137,18 @@ class RefundsIT {
         awaitRemaining(2);
     }
 
-    @Test
-    void checksThatTimeOutInAStallAreRefunded() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void checksThatTimeOutInAStallAreRefunded(boolean pipelined) {
         start(FIXED, Redtier.builder());
         respond(limiter, limiter.check(LOGIN), 200);
         REDIS.server().suspend();
         try {
             for (int i = 0; i < 3; i++) {
-                respond(limiter, limiter.check(LOGIN), 200);
+                respond(
+                        limiter,
+                        pipelined ? limiter.checkAll(List.of(LOGIN), () -> {}).get(0) : limiter.check(LOGIN),
+                        200);
             }
         } finally {
             REDIS.server().resume();

@@ -4,9 +4,12 @@ import io.redtier.runtime.redis.flow.ReplyStream;
 import io.redtier.runtime.redis.flow.Transfer;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
@@ -15,6 +18,8 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
  * get none. So virtual threads leave it to another one.
  */
 record BorrowedConnection(Connection connection, Runnable returned) implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnection.class);
     /** @param connections gives one that goes back by being closed */
     static BorrowedConnection of(Supplier<Connection> connections) {
         return of(connections, () -> {});
@@ -83,6 +88,10 @@ record BorrowedConnection(Connection connection, Runnable returned) implements A
         PlatformThreads.runSoon(() -> {
             try {
                 connection.close();
+            } catch (JedisException e) {
+                // The pool could not replace a broken connection. As the call's failure, this would mean that nothing
+                // was sent.
+                LOG.debug("could not return a connection to its pool", e);
             } finally {
                 returned.run();
             }
