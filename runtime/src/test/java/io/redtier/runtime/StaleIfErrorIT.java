@@ -263,6 +263,21 @@ class StaleIfErrorIT {
     }
 
     @Test
+    void aReleasedReloadWithoutALeaseLetsTheNextCallerReload() {
+        storeStale(start(STALE));
+        try (Jedis redis = server.connect()) {
+            redis.configSet("min-replicas-to-write", "1");
+        }
+        redtier.asyncCache("products", Price.class)
+                .claim("k")
+                .toCompletableFuture()
+                .join()
+                .lease()
+                .release();
+        assertThat(read(Path.BLOCKING, () -> NEW)).isEqualTo(NEW);
+    }
+
+    @Test
     void aReloadDoesNotGrowAFullRedis() {
         start(STALE);
         Cache<String> texts = redtier.cache("products", String.class);

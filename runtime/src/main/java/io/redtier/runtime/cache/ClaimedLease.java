@@ -95,6 +95,9 @@ public final class ClaimedLease<T> implements CacheLease<T> {
     }
 
     private void end(Runnable outcome) {
+        if (reloads()) {
+            miss.stale().endWithoutLease();
+        }
         load.freeSlot();
         try {
             if (inRedis != null) {

@@ -23,23 +23,35 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
     }
 
     /**
-     * Returns whether the caller reloads the value although Redis grants no lease. A pause takes the place of the lease in this
-     * process. Once the origin has answered, all callers load, because they would otherwise alternate between two values.
+     * Returns whether the caller reloads the value although Redis grants no lease. One caller of this process does. Once the origin
+     * has answered, all callers load, because they would otherwise alternate between two values.
      */
     boolean beginWithoutLease() {
+        if (snapshot.policy().onRedisFailure().mode() == OnRedisFailure.Mode.Fail) {
+            return false;
+        }
         CacheLoads loads = snapshot.origin().loads();
         long now = snapshot.clock().millis();
-        return snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail
-                && (loads.superseded().contains(key, now)
-                        || loads.pauses().tryBegin(key, now, snapshot.lease().toMillis()));
+        boolean leased = loads.localLeases().tryBegin(key, now, snapshot.lease().toMillis());
+        if (leased && isPaused()) {
+            endWithoutLease();
+            return false;
+        }
+        return leased || loads.superseded().contains(key, now);
     }
 
     /** Ends a successful reload that had no lease. */
     void loadedWithoutLease() {
-        CacheLoads loads = snapshot.origin().loads();
-        loads.superseded()
+        snapshot.origin()
+                .loads()
+                .superseded()
                 .begin(key, snapshot.clock().millis(), snapshot.lease().toMillis());
-        loads.pauses().end(key);
+        endWithoutLease();
+    }
+
+    /** Lets the next caller reload the value. */
+    void endWithoutLease() {
+        snapshot.origin().loads().localLeases().end(key);
     }
 
     /** Starts the pause if the origin has failed. Call this while the lease is held, so that no other reload starts. */
@@ -56,6 +68,7 @@ record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
                             snapshot.clock().millis(),
                             snapshot.policy().staleIfError().retryAfter().toMillis());
         }
+        endWithoutLease();
     }
 
     /** Returns whether the caller gets the stored value instead of a failure. */

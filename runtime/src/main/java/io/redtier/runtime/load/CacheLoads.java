@@ -28,6 +28,7 @@ public final class CacheLoads {
     private final KeyLoads keys;
     private final RetryPauses pauses = new RetryPauses();
     private final RetryPauses superseded = new RetryPauses();
+    private final RetryPauses localLeases = new RetryPauses();
 
     /** @param policy gives the cache's current policy; null if there is none */
     public CacheLoads(String cache, Supplier<CacheEntry> policy) {
@@ -45,6 +46,11 @@ public final class CacheLoads {
 
     public RetryPauses pauses() {
         return pauses;
+    }
+
+    /** Returns the keys whose stale values a caller reloads without a lease in Redis. */
+    public RetryPauses localLeases() {
+        return localLeases;
     }
 
     /** Returns the keys for which this process has loaded a newer value than the stale value, but could not store it. */
