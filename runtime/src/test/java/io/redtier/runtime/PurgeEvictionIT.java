@@ -7,7 +7,9 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.runtime.testing.OneRedis;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
 
 /** Redis evicts both keys of a cache's generation. */
 @Timeout(180)
@@ -60,10 +63,13 @@ class PurgeEvictionIT {
                 cache.invalidateAll();
             }
             cache.put("42", "old");
+            await().until(() -> redis.exists(GENERATION));
             once(TAGS, Cache::invalidateAll);
             redis.del(GENERATION, COPY);
             switch (meanwhile) {
-                case AN_INSTANCE_STARTS -> once(TAGS, other -> other.get("none", key -> null));
+                case AN_INSTANCE_STARTS ->
+                    once(TAGS, other -> await().until(
+                                    () -> other.get("none", key -> null).value() == null && redis.exists(GENERATION)));
                 case A_TAG_IS_INVALIDATED -> once(TAGS, other -> other.invalidateTags(List.of("other")));
                 case NOTHING -> {}
             }
@@ -82,10 +88,33 @@ class PurgeEvictionIT {
             MemoryFaults.allowEviction(redis);
             Cache<String> cache = reader.cache("products", String.class);
             assertThat(cache.get("42", key -> "new").value()).isEqualTo("old");
+            await().until(() -> redis.exists(GENERATION));
             redis.del(GENERATION);
             Thread.sleep(1010);
-            assertThat(cache.get("42", key -> "new").value()).isEqualTo("old");
-            assertThat(redis.exists(GENERATION, COPY)).isEqualTo(2);
+            // The hit does not wait for the repair.
+            redis.clientPause(60_000, ClientPauseMode.WRITE);
+            try {
+                assertThat(CompletableFuture.supplyAsync(
+                                () -> cache.get("42", key -> "new").value()))
+                        .succeedsWithin(Duration.ofSeconds(3))
+                        .isEqualTo("old");
+            } finally {
+                redis.clientUnpause();
+            }
+            await().until(() -> redis.exists(GENERATION, COPY) == 2);
+        }
+    }
+
+    @Test
+    void withLfuTheKeysRankAboveOrdinaryValues() {
+        try (Redtier reader = Instances.withProducts(REDIS.server(), TTL);
+                Jedis redis = REDIS.server().connect()) {
+            MemoryFaults.allowEviction(redis);
+            redis.configSet("maxmemory-policy", "allkeys-lfu");
+            reader.cache("products", String.class).get("42", key -> "value");
+            await().until(() -> redis.exists(GENERATION));
+            // A new key starts at 5.
+            assertThat(List.of(GENERATION, COPY)).allMatch(key -> redis.objectFreq(key) > 8);
         }
     }
 

@@ -87,7 +87,7 @@ public final class CacheWorkers implements AutoCloseable {
                 KeySchema.generationKey(keyPrefix, cache),
                 (key, known) -> known != null && known.isIn(redis)
                         ? known
-                        : new Generations(redis, key, KeySchema.generationCopyKey(keyPrefix, cache)));
+                        : new Generations(redis, key, KeySchema.generationCopyKey(keyPrefix, cache), loaders));
     }
 
     /** Returns the loads of a cache, which all its types and views share. */

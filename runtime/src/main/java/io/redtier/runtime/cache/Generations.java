@@ -16,7 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,8 @@ final class Generations {
     private final RedisConnection redis;
     private final String key;
     private final String copyKey;
+    private final Executor background;
+    private final AtomicBoolean repairing = new AtomicBoolean();
     private final AtomicLong current = new AtomicLong();
     private volatile long checkedAt = System.nanoTime() - MAX_AGE.toNanos();
     private volatile long doubtedAt = checkedAt;
@@ -57,7 +63,8 @@ final class Generations {
      * @param key     where Redis holds it
      * @param copyKey where it holds it once more, since a cache's Redis may evict any key
      */
-    Generations(RedisConnection redis, String key, String copyKey) {
+    Generations(RedisConnection redis, String key, String copyKey, Executor background) {
+        this.background = background;
         this.redis = redis;
         this.key = key;
         this.copyKey = copyKey;
@@ -230,36 +237,46 @@ final class Generations {
         return current() > 0 ? current() : placeholder;
     }
 
-    /** Compares both keys with what this process knows, and repairs them. Returns false if Redis is unavailable. */
+    /** Compares both keys with what this process knows. Returns false if Redis is unavailable. */
     private boolean check(long checked) {
         copyCheckedAt = checked;
-        List<byte[]> arguments = List.of(
-                ScriptValues.bytes(kept.toMillis()),
-                ScriptValues.bytes(known()),
-                ScriptValues.bytes(mayPurge ? 1 : 0),
-                ScriptValues.bytes(withoutTags));
+        return runCheck(false);
+    }
+
+    private boolean runCheck(boolean repair) {
+        List<byte[]> arguments = LongStream.of(kept.toMillis(), known(), mayPurge ? 1 : 0, withoutTags, repair ? 1 : 0)
+                .mapToObj(ScriptValues::bytes)
+                .toList();
         try {
-            long generation =
-                    (Long) redis.eval(new ScriptCall(CHECK, List.of(key, copyKey), arguments, null), Repeat.READ);
-            observe(generation);
-            placeholder = Math.min(0, generation);
+            List<?> reply = (List<?>) redis.eval(
+                    new ScriptCall(CHECK, List.of(key, copyKey), arguments, null), repair ? Repeat.SAFE : Repeat.READ);
+            observe((Long) reply.get(0));
+            placeholder = Math.min(0, (Long) reply.get(0));
+            if (ScriptValues.isOne(reply.get(1))) {
+                repairLater();
+            }
             return true;
         } catch (RedisUnavailableException e) {
             LOG.debug("could not check the cache generation {}", key, e);
-            observeCopy();
             return false;
         }
     }
 
-    /** Redis may have rejected only the repair. */
-    private void observeCopy() {
+    /** A read must not wait for a write, which Redis may have paused. */
+    private void repairLater() {
+        if (!repairing.compareAndSet(false, true)) {
+            return;
+        }
         try {
-            byte[] copy = redis.get(copyKey);
-            if (copy != null) {
-                observe(number(copy));
-            }
-        } catch (RedisUnavailableException e) {
-            LOG.debug("could not read the cache generation {}", copyKey, e);
+            background.execute(() -> {
+                try {
+                    runCheck(true);
+                } finally {
+                    repairing.set(false);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            repairing.set(false);
         }
     }
 
