@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,7 +39,7 @@ class TcpKeepAliveIT {
     private static void assertProbed(int port) throws IOException {
         try (Socket client = new Socket("127.0.0.1", port)) {
             // The local and the remote address, the state "established", the queues, and the timer "keepalive".
-            String socket = ".*:%04X \\w+:%04X 01 \\S+ 02:.*".formatted(port, client.getLocalPort());
+            String socket = String.format(Locale.ROOT, ".*:%04X \\w+:%04X 01 \\S+ 02:.*", port, client.getLocalPort());
             patiently().until(() -> lists("tcp", socket) || lists("tcp6", socket));
         }
     }
