@@ -50,6 +50,8 @@ unselected() {
     /^(public )?(abstract class|interface) / { abstract = 1 }
     /ServerLine\.(VALKEY|REDIS_[89]|values)|ServerLine [a-z]|ServerLine#|\.others\(\)/ { uses = 1 }
     /^ *@NeedsServers/ { needs = 1 }
+    # All workflows run on Linux.
+    /^ *@EnabledOnOs\(OS\.LINUX\)$/ { next }
     # Two methods are not tests, but write the tables of the manual.
     /^ *@(Disabled|Enabled)|"chaos\.tier"/ && !/named = "(resilience|versions)\.update"/ {
       print file ":" FNR ": no workflow knows this condition; use @Slow, @NeedsServers, Tier or an assumption"
