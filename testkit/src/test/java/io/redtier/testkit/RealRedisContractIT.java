@@ -6,15 +6,18 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The contract, on each real server that is there, and with real time. */
+/** The contract with real time: on the recommended servers, and in the long runs on every installed server. */
 @ParameterizedClass
 @MethodSource("programs")
 @NeedsServers
@@ -23,7 +26,13 @@ class RealRedisContractIT extends RedtierContract {
     String program;
 
     static Stream<String> programs() {
-        return Stream.concat(Stream.of("redis-server"), RedisServers.others().stream());
+        List<String> recommended = ServerLine.recommended()
+                .filter(ServerLine::isHere)
+                .map(ServerLine::program)
+                .toList();
+        return Tier.isFull() || recommended.isEmpty()
+                ? Stream.concat(Stream.of("redis-server"), RedisServers.others().stream())
+                : recommended.stream();
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class BusyBoxIT {
 
     @Nested
+    @Slow(minutes = 1)
     class BusyNode extends BusyNodeIT {}
 
     @Nested

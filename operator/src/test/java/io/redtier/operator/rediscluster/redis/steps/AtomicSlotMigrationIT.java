@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
@@ -50,8 +52,12 @@ class AtomicSlotMigrationIT {
         }
     }
 
+    static Stream<Boolean> passwords() {
+        return Tier.allOrFirst(true, false);
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @MethodSource("passwords")
     void slotsMoveWhileClientsWriteAndNothingIsLost(boolean passwords) throws IOException {
         form(1, passwords);
         AtomicBoolean enough = new AtomicBoolean();
