@@ -25,7 +25,7 @@
   </scm>
 
   <modules>
-    <!-- The operator's tests take longest, so what they need comes first. -->
+    <!-- The operator takes longest to build, so what it needs comes first. -->
     <module>dev/testredis</module>
     <module>crd-schema</module>
     <module>dev/devcluster</module>
@@ -68,6 +68,8 @@
     <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1</test.keystores>
     <!-- The number of JVMs for integration tests. Each repeats the warm-up, so only modules whose tests mostly wait have more. -->
     <it.forks>1</it.forks>
+    <!-- About how long the module's default tests take. ./redtier test starts the longest first. -->
+    <test.minutes>0</test.minutes>
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Flags for Error Prone of one module. -->
     <error-prone.options />
@@ -561,7 +563,7 @@
   </build>
 
   <profiles>
-    <!-- Error Prone uses internals of javac, and its last version for JDK 17 crashes on JDK 27. Builds for users set lint.skip. -->
+    <!-- Error Prone uses internals of javac, and its last version for JDK 17 crashes on JDK 27. Builds for users and ./redtier test set lint.skip. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -691,6 +693,13 @@
       <id>spring-cache</id>
       <modules>
         <module>dev/benchmarks/spring-cache</module>
+      </modules>
+    </profile>
+    <!-- ./redtier test builds this extension before the other modules. -->
+    <profile>
+      <id>test-order</id>
+      <modules>
+        <module>dev/test-order</module>
       </modules>
     </profile>
     <!-- Only the cases on the real cluster need this app. -->

@@ -10,6 +10,10 @@
   <name>Redtier backup tool</name>
   <description>Stores, verifies and restores backups; shipped in the sidecar image</description>
 
+  <properties>
+    <test.minutes>1</test.minutes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

@@ -11,6 +11,7 @@
   <description>Reconciles RedisCluster, CachePolicy and RateLimitPolicy</description>
 
   <properties>
+    <test.minutes>13</test.minutes>
     <!-- Nodes and pods of one observation are compared as the very objects that they are. -->
     <error-prone.options>-Xep:ReferenceEquality:OFF</error-prone.options>
     <unit.forks>2</unit.forks>

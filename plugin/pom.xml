@@ -11,6 +11,7 @@
   <description>kubectl redtier: inspects and manages RedisClusters, CachePolicies and RateLimitPolicies</description>
 
   <properties>
+    <test.minutes>3</test.minutes>
     <test.skip-rule-budget>true</test.skip-rule-budget>
     <it.programs>redis-server,redis-cli,openssl,kill,bwrap</it.programs>
   </properties>

@@ -11,7 +11,8 @@
   <description>Caching, locks, rate limits and queues on Redis, driven by a policy document</description>
 
   <properties>
-    <!-- All other modules wait for these tests. -->
+    <test.minutes>6</test.minutes>
+    <!-- These tests mostly wait. -->
     <it.forks>5</it.forks>
     <jackson3.version>3.1.10</jackson3.version>
     <opentelemetry-agent.version>2.23.0</opentelemetry-agent.version>

@@ -11,6 +11,7 @@
   <description>A shop that shows Redtier's runtime at work</description>
 
   <properties>
+    <test.minutes>2</test.minutes>
     <embedded-postgres.platform>linux-amd64</embedded-postgres.platform>
     <axe-core.version>4.6.3</axe-core.version>
     <commons-csv.version>1.14.1</commons-csv.version>

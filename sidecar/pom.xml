@@ -11,6 +11,7 @@
   <description>A reverse proxy that applies policies in front of an app in any language</description>
 
   <properties>
+    <test.minutes>8</test.minutes>
     <it.forks>2</it.forks>
   </properties>
 

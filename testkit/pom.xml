@@ -10,6 +10,10 @@
   <name>Redtier test kit</name>
   <description>The runtime library on an in-memory Redis for application tests: no server, a manual clock and simulated outages</description>
 
+  <properties>
+    <test.minutes>2</test.minutes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

@@ -40,7 +40,7 @@ contended_run() {
   mkdir -p "$directory"
   take_cpus "$seed" >/dev/null 2>&1 &
   bursts=$!
-  REDTIER_KEEP_GOING=yes "$ROOT/redtier" "$@" >"$directory/log" 2>&1 &
+  "$ROOT/redtier" "$@" >"$directory/log" 2>&1 &
   wait $! || status=$?
   stop_jobs
   wait "$bursts" 2>/dev/null || :
@@ -51,6 +51,7 @@ contended_run() {
   [ "$status" != 0 ] || return 0
   grep -E '^failed: |^ *FAILED: |^redtier: ' "$directory/log" || tail -n 5 "$directory/log"
   # The next run overwrites the reports.
+  [ "$1" != test ] || cp "$ROOT/target/test.log" "$directory/maven.log" 2>/dev/null || :
   sed -n 's/^  its output: //p' "$directory/log" | while read -r output; do
     cp "$output" "${output%-output.txt}.txt" "$directory" 2>/dev/null || :
   done

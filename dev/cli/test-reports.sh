@@ -4,15 +4,16 @@
 
 ALLOWED_SKIPS=$ROOT/.ci/allowed-skips
 
-# Prints a line per test, with fields separated by tabs: outcome, test, reason, report. The outcomes are passed, failed, disabled (by
+# Prints a line per test, with fields separated by tabs: outcome, test, reason, report, and 1 for an unexpected exception.
+# A second argument selects one module. The outcomes are passed, failed, disabled (by
 # an annotation) and aborted (by an assumption).
 test_results() {
   # shellcheck disable=SC2016
-  find "$ROOT" -name '.?*' -prune -o -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk '
+  find "$ROOT${2:+/$2}" -name '.?*' -prune -o -path '*/target/*-reports/TEST-*.xml' -newer "$1" -exec awk '
     function attribute(key) { return match($0, " " key "=\"[^\"]*\"") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 4) : "" }
     function report(outcome, reason) {
       gsub(/\t/, " ", reason)
-      printf "%s\t%s\t%s\t%s\n", outcome, test, reason == "" ? "no reason given" : substr(reason, 1, 500), FILENAME
+      printf "%s\t%s\t%s\t%s\t%d\n", outcome, test, reason == "" ? "no reason given" : substr(reason, 1, 500), FILENAME, $0 ~ /^ *<error/
       test = aborted = ""
     }
     # AssertJ gives its reason on the line after the exception.
@@ -28,6 +29,18 @@ test_results() {
     /^ *<skipped/ { report("disabled", attribute("message")); next }
     /^ *<testcase .*\/>$/ || /^ *<\/testcase>/ { report("passed", "") }' {} + \
     | sed -e "s/&apos;/'/g" -e 's/&quot;/"/g' -e 's/&#1[03];/ /g' -e 's/&#xa;/ /g' -e 's/&lt;/</g' -e 's/&gt;/>/g' -e 's/&amp;/\&/g'
+}
+
+# module_totals FILE MODULE: counts the tests of a module. Prints nothing if it has run none.
+module_totals() {
+  test_results "$1" "$2" | awk -F '\t' '{ count[$1]++ }
+    END { if (NR) printf "%d passed, %d failed, %d skipped\n", count["passed"], count["failed"], count["disabled"] + count["aborted"] }'
+}
+
+# Counts all tests, in the format of Surefire.
+test_totals() {
+  test_results "$1" | awk -F '\t' '{ count[$1]++; errors += $5 }
+    END { printf "Tests run: %d, Failures: %d, Errors: %d, Skipped: %d\n", NR, count["failed"] - errors, errors, count["disabled"] + count["aborted"] }'
 }
 
 # Names each failed test, its message and the file with its output.

@@ -12,6 +12,7 @@
   <description>Embedded Kubernetes for laptops, tests and CI: API server, controllers and a kubelet that runs containers as local processes</description>
 
   <properties>
+    <test.minutes>2</test.minutes>
     <!-- A release builds this module because the tests of the API types depend on it, but does not publish it. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

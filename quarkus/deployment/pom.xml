@@ -11,6 +11,10 @@
   <name>Redtier Quarkus extension, build time</name>
   <description>Build steps and Dev Services of the Redtier Quarkus extension</description>
 
+  <properties>
+    <test.minutes>1</test.minutes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.redtier</groupId>

@@ -11,6 +11,10 @@
   <name>Redtier Spring Boot test starter</name>
   <description>Tests of Spring Boot applications with Redtier, without a Redis server</description>
 
+  <properties>
+    <test.minutes>2</test.minutes>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- For tests. The parent's Quarkus BOM manages an older one than Spring Boot's Hibernate needs. -->
