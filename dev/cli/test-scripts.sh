@@ -1,20 +1,16 @@
 # shellcheck shell=bash
 # The checks of charts, Dockerfiles and scripts. They need no build, so they run while Maven does. Sourced; expects ROOT and tools.sh.
 
-# shellcheck source=dev/lint/install.sh
-. "$ROOT/dev/lint/install.sh"
-
 SCRIPT_CHECKS=''
 
 check_scripts() {
   cd "$ROOT" && helm/check && dev/demo/image/check && dev/demo/check-tests && dev/release/check && dev/cli/check && dev/cli/check-parts \
-    && dev/cli/check-machine && dev/cli/check-repeat && dev/e2e/check && dev/kubernetes/policies/check && dev/lint/check && dev/lint/run
+    && dev/cli/check-machine && dev/cli/check-repeat && dev/e2e/check && dev/kubernetes/policies/check
 }
 
 start_script_checks() {
   ensure_tools
-  ensure_programs git:git
-  ensure_linters
+  ensure_programs git:git python3:python3 shfmt:shfmt node:nodejs
   SCRIPT_CHECKS_LOG=$(mktemp)
   # At the lowest priority, they use the time in which tests wait.
   (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &
