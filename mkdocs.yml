@@ -98,6 +98,7 @@ extra:
   # Pages that are outside docs/, with their paths in the repository.
   outside_pages:
     changelog.md: CHANGELOG.md
+    contributing.md: CONTRIBUTING.md
     security-policy.md: SECURITY.md
     dev.md: dev/README.md
     devcluster.md: dev/devcluster/README.md

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The library of all scenarios and Kubernetes cases; see "Scenarios" in docs/contributing.md.
+# The library of all scenarios and Kubernetes cases; see "Scenarios" in CONTRIBUTING.md.
 # Sourced; expects ROOT and set -euo pipefail. It must also run with bash 3.2 of macOS.
 
 # shellcheck source=dev/e2e/checks.sh
