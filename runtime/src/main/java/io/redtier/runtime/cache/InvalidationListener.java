@@ -1,17 +1,13 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.Subscription;
 import io.redtier.runtime.tag.TagLog;
-import io.redtier.runtime.thread.DaemonThreads;
-import io.redtier.runtime.thread.RetryLoop;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +15,8 @@ import org.slf4j.LoggerFactory;
  * Listens for invalidations by other processes and applies them to the near caches of one key prefix. Resubscribes
  * whenever the subscription ends. Holds one connection. Thread-safe.
  */
-final class InvalidationListener implements AutoCloseable {
+final class InvalidationListener implements Subscription.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidationListener.class);
-    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
     private static final char KEY = ':';
     private static final char GENERATION = '!';
 
@@ -29,15 +24,14 @@ final class InvalidationListener implements AutoCloseable {
     private final String cluster;
     private final String channel;
     private final Map<Member, Boolean> members = new ConcurrentHashMap<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Subscription subscription;
     private volatile boolean subscribed;
 
     InvalidationListener(PolicyStore policies, String cluster, String keyPrefix) {
         this.policies = policies;
         this.cluster = cluster;
         this.channel = KeySchema.nearChannel(keyPrefix);
-        Runnable listen = () -> RetryLoop.run(this::subscribe, RECONNECT_PAUSE, closed);
-        DaemonThreads.create(listen, "redtier-near-" + channel).start();
+        this.subscription = Subscription.start("redtier-near-" + channel, this::topic, this);
     }
 
     /**
@@ -69,22 +63,19 @@ final class InvalidationListener implements AutoCloseable {
         member.near().disable();
     }
 
-    private void subscribe() {
-        try {
-            RedisConnection redis = policies.current().redis(cluster);
-            if (redis != null && !members.isEmpty()) {
-                redis.channels().listen(channel, this::onSubscribed, this::onMessage);
-            }
-        } catch (RedisUnavailableException e) {
-            LOG.debug("could not subscribe to {}, retrying", channel, e);
-        } catch (RuntimeException e) {
-            LOG.warn("the subscription to {} ended, resubscribing", channel, e);
-        } finally {
-            onDisconnected();
-        }
+    private Subscription.Topic topic() {
+        RedisConnection redis = policies.current().redis(cluster);
+        return redis == null || members.isEmpty() ? null : new Subscription.Topic(redis, channel);
     }
 
-    private synchronized void onSubscribed() {
+    /** Resubscribes, because the near caches may have missed an invalidation. */
+    @Override
+    public void failed(String name, RuntimeException e) {
+        throw e;
+    }
+
+    @Override
+    public synchronized void subscribed() {
         subscribed = true;
         members.keySet().forEach(InvalidationListener::enable);
     }
@@ -98,12 +89,14 @@ final class InvalidationListener implements AutoCloseable {
         member.near().enable();
     }
 
-    private synchronized void onDisconnected() {
+    @Override
+    public synchronized void disconnected() {
         subscribed = false;
         members.keySet().forEach(member -> member.near().disable());
     }
 
-    private void onMessage(String message) {
+    @Override
+    public void message(String message) {
         int end = 0;
         while (end < message.length() && message.charAt(end) != KEY && message.charAt(end) != GENERATION) {
             end++;
@@ -144,6 +137,6 @@ final class InvalidationListener implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        subscription.close();
     }
 }

@@ -6,8 +6,8 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
 import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.Subscription;
 import io.redtier.runtime.thread.DaemonThreads;
-import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
  * seconds, since an announcement can be lost. Each time, and after each change, it reports the state of this instance.
  * If the document no longer names the cluster, it goes on reporting until all work there has ended.
  */
-final class PolicyFeed implements AutoCloseable {
+final class PolicyFeed implements Subscription.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyFeed.class);
     private static final Duration POLL = Duration.ofSeconds(10);
-    private static final Duration RESUBSCRIBE = Duration.ofMillis(500);
+    private static final Duration ERROR_PAUSE = Duration.ofMillis(500);
 
     private final String cluster;
     private final RedisConnection redis;
@@ -40,6 +40,7 @@ final class PolicyFeed implements AutoCloseable {
     private volatile List<PreviousConnection> previousConnections;
 
     private final Semaphore news = new Semaphore(0);
+    private volatile Subscription subscription;
     private volatile boolean closed;
 
     /**
@@ -75,8 +76,8 @@ final class PolicyFeed implements AutoCloseable {
     }
 
     void start() {
-        startThread("redtier-policy-" + cluster, this::listen);
-        startThread("redtier-policy-poll-" + cluster, this::poll);
+        subscription = Subscription.start("redtier-policy-" + cluster, this::topic, this);
+        DaemonThreads.create(this::poll, "redtier-policy-poll-" + cluster).start();
     }
 
     /** Triggers a report after a change. */
@@ -84,28 +85,18 @@ final class PolicyFeed implements AutoCloseable {
         news.release();
     }
 
-    private void listen() {
-        boolean open = true;
-        while (open) {
-            try {
-                subscribe();
-                open = Sleep.forMillis(RESUBSCRIBE.toMillis()) && !closed;
-            } catch (Throwable e) {
-                // Even logging may fail for lack of memory; the feed must go on.
-                LockSupport.parkNanos(RESUBSCRIBE.toNanos());
-            }
-        }
+    private Subscription.Topic topic() {
+        return new Subscription.Topic(redis, KeySchema.policyChannel(document().workload()));
     }
 
-    private void subscribe() {
-        try {
-            redis.channels().subscribe(KeySchema.policyChannel(document().workload()), this::fetchAll, this::fetchAll);
-        } catch (RedisUnavailableException e) {
-            LOG.debug("could not subscribe to policy changes on {}, retrying", cluster, e);
-        } catch (RuntimeException | Error e) {
-            // No exception may end the feed.
-            LOG.warn("the subscription to policies on {} ended, resubscribing", cluster, e);
-        }
+    @Override
+    public void subscribed() {
+        fetch(true);
+    }
+
+    @Override
+    public void message(String text) {
+        fetch(true);
     }
 
     private void poll() {
@@ -119,8 +110,8 @@ final class PolicyFeed implements AutoCloseable {
                     store.closeUnused();
                 }
             } catch (Throwable e) {
-                // As above: otherwise neither policies nor reports would arrive any more.
-                LockSupport.parkNanos(RESUBSCRIBE.toNanos());
+                // Even logging may fail for lack of memory, and the feed must continue.
+                LockSupport.parkNanos(ERROR_PAUSE.toNanos());
             }
         }
         while (store.isRetired(redis) && waitForNews(POLL)) {
@@ -128,7 +119,7 @@ final class PolicyFeed implements AutoCloseable {
                 tellUnfinished();
                 store.closeUnused();
             } catch (Throwable e) {
-                LockSupport.parkNanos(RESUBSCRIBE.toNanos());
+                LockSupport.parkNanos(ERROR_PAUSE.toNanos());
             }
         }
     }
@@ -143,10 +134,6 @@ final class PolicyFeed implements AutoCloseable {
                 LOG.debug("could not report unfinished work to the previously used Redis cluster {}", cluster, e);
             }
         }
-    }
-
-    private void fetchAll() {
-        fetch(true);
     }
 
     /** @param all also if the start of the document is unchanged */
@@ -184,10 +171,6 @@ final class PolicyFeed implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    private static void startThread(String name, Runnable task) {
-        DaemonThreads.create(task, name).start();
     }
 
     private void tell() {
@@ -232,6 +215,9 @@ final class PolicyFeed implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        if (subscription != null) {
+            subscription.close();
+        }
         wake();
     }
 }

@@ -1,7 +1,6 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisException;
@@ -31,36 +30,10 @@ public final class Channels {
     }
 
     /**
-     * Listens to a channel, over a connection of its own, until that ends, is repaired, closed, or silent for 60
+     * Listens to channels, over a connection of its own, until that ends, is repaired, closed, or silent for 60
      * command timeouts, in spite of {@link #pingSubscriptions} where these are longer than ten seconds: a node that
      * vanished without a word is silent, too. To be called again then. Blocks its thread.
-     *
-     * @param ready   called once the subscription stands
-     * @param message called for each message
-     */
-    public void subscribe(String channel, Runnable ready, Runnable message) {
-        listen(channel, ready, text -> message.run());
-    }
-
-    /** As {@link #subscribe}, with the text of each message. */
-    public void listen(String channel, Runnable ready, Consumer<String> message) {
-        subscribe(
-                new JedisPubSub() {
-                    @Override
-                    public void onSubscribe(String name, int count) {
-                        ready.run();
-                    }
-
-                    @Override
-                    public void onMessage(String name, String text) {
-                        message.accept(text);
-                    }
-                },
-                channel);
-    }
-
-    /**
-     * As {@link #subscribe(String, Runnable, Runnable)}, of some channels; may be ended by {@link Subscriptions#end}.
+     * {@link Subscriptions#end} also ends it.
      */
     void subscribe(JedisPubSub subscription, String... channels) {
         if (subscriptions.isClosed()) {

@@ -1,7 +1,6 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.thread.DaemonThreads;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.JedisPubSub;
@@ -21,13 +19,12 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 final class SharedSubscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSubscription.class);
-    private static final long RECONNECT_MILLIS = 500;
     /** Pause before a refused channel is tried again: each refusal ends the subscriptions of all channels. */
     private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final RedisConnection redis;
     private final Runnable maintenance;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean closed;
     /** Guarded by this, as all below. */
     private final Map<String, Subscription.Listener> listeners = new HashMap<>();
 
@@ -37,7 +34,8 @@ final class SharedSubscription implements AutoCloseable {
     private final Set<String> confirmed = new LinkedHashSet<>();
     private final Map<String, Long> refused = new HashMap<>();
     private JedisPubSub current;
-    private boolean running;
+    /** Zero while no thread runs. */
+    private CountDownLatch running = new CountDownLatch(0);
 
     /** @param maintenance is run periodically, in the thread of the subscription */
     SharedSubscription(RedisConnection redis, Runnable maintenance) {
@@ -47,9 +45,9 @@ final class SharedSubscription implements AutoCloseable {
 
     synchronized void add(String channel, Subscription.Listener listener) {
         listeners.put(channel, listener);
-        if (!running && !isClosed()) {
-            running = true;
-            DaemonThreads.create(this::listen, "redtier-signals").start();
+        if (running.getCount() == 0 && !closed) {
+            running = new CountDownLatch(1);
+            Subscription.startLoop("redtier-signals", this::subscribe, running);
         }
         syncChannels();
     }
@@ -57,10 +55,6 @@ final class SharedSubscription implements AutoCloseable {
     synchronized void remove(String channel) {
         listeners.remove(channel);
         syncChannels();
-    }
-
-    private boolean isClosed() {
-        return closed.getCount() == 0;
     }
 
     /** Subscribes to missing channels and unsubscribes from unused ones, which may be all. */
@@ -88,46 +82,26 @@ final class SharedSubscription implements AutoCloseable {
         return since != null && System.nanoTime() - since < REFUSED_NANOS;
     }
 
-    private void listen() {
-        boolean open = true;
-        while (open) {
-            try {
-                open = listenOnce();
-            } catch (Throwable e) {
-                // Even logging may fail for lack of memory; the thread must go on.
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RECONNECT_MILLIS));
-            }
-        }
-    }
-
-    /** Runs until the connection ends; false if there are no channels. */
-    private boolean listenOnce() {
+    /** Runs until the connection ends. */
+    private void subscribe() {
+        maintenance.run();
         String first = begin();
-        if (first == null) {
-            return false;
-        }
         try {
-            if (!first.isEmpty()) {
+            if (first != null && !first.isEmpty()) {
                 redis.current().channels().subscribe(current, first);
             }
         } catch (RedisUnavailableException e) {
-            LOG.debug("resubscribing", e);
             if (e.getCause() instanceof JedisDataException) {
                 refuse(e.getMessage());
             }
-        } catch (RuntimeException | Error e) {
-            // No exception may end the subscription silently.
-            LOG.warn("a subscription ended, resubscribing: {}", String.valueOf(e));
+            throw e;
         }
-        pause();
-        maintenance.run();
-        return true;
     }
 
     /** The channel to start with, "" if all are refused; null if there is none, and the thread ends. */
     private synchronized String begin() {
-        if (isClosed() || listeners.isEmpty()) {
-            running = false;
+        if (closed || listeners.isEmpty()) {
+            running.countDown();
             return null;
         }
         unconfirmed.clear();
@@ -149,14 +123,6 @@ final class SharedSubscription implements AutoCloseable {
         });
     }
 
-    private void pause() {
-        try {
-            closed.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            LOG.debug("ignoring an unexpected interrupt of the subscription thread", e);
-        }
-    }
-
     private synchronized Subscription.Listener confirm(String channel) {
         unconfirmed.remove(channel);
         confirmed.add(channel);
@@ -169,9 +135,10 @@ final class SharedSubscription implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
         JedisPubSub subscription;
         synchronized (this) {
+            running.countDown();
             subscription = current;
         }
         if (subscription != null) {
@@ -182,7 +149,7 @@ final class SharedSubscription implements AutoCloseable {
     private final class Forward extends JedisPubSub {
         @Override
         public void onSubscribe(String channel, int count) {
-            if (isClosed()) {
+            if (closed) {
                 // Closed while it was being made.
                 Subscriptions.end(this);
                 return;

@@ -3,10 +3,11 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.thread.DaemonThreads;
-import io.redtier.runtime.thread.RetryLoop;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,14 @@ public final class Subscription implements AutoCloseable {
 
         /** A message was published. */
         void message(String text);
+
+        /** The subscription has ended, or could not be made. */
+        default void disconnected() {}
+
+        /** Handles an exception of this listener. Throwing it ends the subscription, which is then made again. */
+        default void failed(String channel, RuntimeException e) {
+            LOG.error("a listener of channel {} failed; it still receives later messages", channel, e);
+        }
     }
 
     /**
@@ -51,13 +60,40 @@ public final class Subscription implements AutoCloseable {
      * Starts to listen; neither the topic nor Redis need be there.
      *
      * @param thread name of the thread
-     * @param topics tells what to listen to each time a subscription is made; may throw
+     * @param topics tells what to listen to each time a subscription is made; may throw, or return null to wait
      */
     public static Subscription start(String thread, Supplier<Topic> topics, Listener listener) {
         Subscription subscription = new Subscription(topics, listener);
-        Runnable listen = () -> RetryLoop.run(subscription::subscribe, RECONNECT_PAUSE, subscription.closed);
-        DaemonThreads.create(listen, thread).start();
+        startLoop(thread, subscription::subscribe, subscription.closed);
         return subscription;
+    }
+
+    /** Starts a thread that repeats a blocking subscription until {@code closed} has reached zero. */
+    static void startLoop(String thread, Runnable subscribe, CountDownLatch closed) {
+        DaemonThreads.create(() -> loop(subscribe, closed), thread).start();
+    }
+
+    private static void loop(Runnable subscribe, CountDownLatch closed) {
+        while (closed.getCount() > 0) {
+            try {
+                attempt(subscribe);
+                closed.await(RECONNECT_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException | RuntimeException | Error e) {
+                // Even logging may fail for lack of memory. Only closing ends the loop.
+                LockSupport.parkNanos(RECONNECT_PAUSE.toNanos());
+            }
+        }
+    }
+
+    private static void attempt(Runnable subscribe) {
+        try {
+            subscribe.run();
+        } catch (RedisUnavailableException e) {
+            LOG.debug("resubscribing", e);
+        } catch (Throwable e) {
+            String name = Thread.currentThread().getName();
+            LOG.warn("the subscription of {} ended, resubscribing: {}", name, String.valueOf(e));
+        }
     }
 
     /** Adds it to a set of resources to close, until it is closed itself. */
@@ -72,13 +108,12 @@ public final class Subscription implements AutoCloseable {
     private void subscribe() {
         try {
             Topic topic = topics.get();
-            current = new Forward(topic);
-            topic.redis().channels().subscribe(current, topic.channel());
-        } catch (RedisUnavailableException e) {
-            LOG.debug("resubscribing", e);
-        } catch (RuntimeException e) {
-            // No exception may end the subscription silently.
-            LOG.warn("a subscription ended, resubscribing: {}", e.getMessage());
+            if (topic != null) {
+                current = new Forward(topic);
+                topic.redis().channels().subscribe(current, topic.channel());
+            }
+        } finally {
+            listener.disconnected();
         }
     }
 
@@ -95,7 +130,6 @@ public final class Subscription implements AutoCloseable {
         }
     }
 
-    /** A listener that throws loses that message alone. */
     private final class Forward extends JedisPubSub {
         private final Topic topic;
 
@@ -128,7 +162,8 @@ public final class Subscription implements AutoCloseable {
 
         private boolean hasMoved() {
             try {
-                return !topic.equals(topics.get());
+                Topic now = topics.get();
+                return now != null && !now.equals(topic);
             } catch (RuntimeException withoutPolicy) {
                 return false;
             }
@@ -140,7 +175,7 @@ public final class Subscription implements AutoCloseable {
                     call.run();
                 }
             } catch (RuntimeException e) {
-                LOG.error("a listener of channel {} failed; it still receives later messages", topic.channel(), e);
+                listener.failed(topic.channel(), e);
             }
         }
     }
