@@ -8,20 +8,17 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptCall;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +34,7 @@ import org.slf4j.LoggerFactory;
 final class HeldPermits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldPermits.class);
     private static final Script PERMITS = Script.load("permits");
-    private static final long ROUND_MILLIS = 500;
-    private static final int RENEWALS_PER_TRIP = 500;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MAX_RELEASES_PER_CALL = 16;
     /** IDs are passed to Lua as doubles. */
     private static final long MAX_ID = 1L << 53;
@@ -46,7 +42,8 @@ final class HeldPermits implements AutoCloseable {
     private final PolicyStore policies;
     private final AsyncOperations operations;
     private final Time time;
-    private final ScheduledExecutorService renewals;
+    private final ScheduledExecutorService executor;
+    private final ScheduledCalls renewals;
 
     // Guarded by this.
     private final Map<Long, Held> held = new HashMap<>();
@@ -54,33 +51,71 @@ final class HeldPermits implements AutoCloseable {
     /** Newest first: a call carries only the first few. */
     private final Map<String, Deque<Long>> releasingByKey = new HashMap<>();
 
-    private final Set<String> renewingClusters = new HashSet<>();
-    private boolean scheduled;
-
-    private static final class Held {
+    private final class Held extends ScheduledCalls.Task {
         final long id;
         final String cluster;
         final String key;
         final long leaseMillis;
-        volatile long renewedNanos;
+        /** Null while the policy document lacks the cluster. */
+        private volatile RedisConnection redis;
 
-        Held(LimitCall call, long now) {
+        private long nextRenewal;
+        private boolean releaseSent;
+
+        Held(LimitCall call) {
             id = call.place();
             cluster = call.policy().cluster();
             key = call.limit().key(call.subject());
             leaseMillis = call.policy().rate().window().toMillis();
-            renewedNanos = now;
         }
 
-        ScriptCall renewal() {
-            return call(leaseMillis);
+        long interval() {
+            return TimeUnit.MILLISECONDS.toNanos(leaseMillis / 3);
+        }
+
+        void schedule(long after) {
+            redis = policies.current().redis(cluster);
+            renewals.add(redis, after, this);
+        }
+
+        @Override
+        protected ScriptCall call() {
+            if (!isHeld(id)) {
+                releaseSent = true;
+                return redis == null ? null : release();
+            }
+            if (redis == null || !redis.equals(policies.current().redis(cluster))) {
+                schedule(redis == null ? RETRY_NANOS : 0);
+                return null;
+            }
+            nextRenewal = time.nanoTime() + interval();
+            return withLease(leaseMillis);
+        }
+
+        @Override
+        protected long onReply(Object reply) {
+            if (isHeld(id)) {
+                return reply instanceof RedisUnavailableException
+                        ? RETRY_NANOS
+                        : Math.max(0, nextRenewal - time.nanoTime());
+            }
+            // A renewal that reached Redis after the release has added the permit again.
+            if (renewals.isClosed() && !(reply instanceof RedisUnavailableException)) {
+                releaseAll(cluster, List.of(this));
+            }
+            return releaseSent ? -1 : 0;
+        }
+
+        @Override
+        protected boolean isAlwaysSent() {
+            return true;
         }
 
         ScriptCall release() {
-            return call(0);
+            return withLease(0);
         }
 
-        private ScriptCall call(long lease) {
+        private ScriptCall withLease(long lease) {
             return new ScriptCall(PERMITS, List.of(key), List.of(text(id), text(lease)), null);
         }
 
@@ -89,12 +124,17 @@ final class HeldPermits implements AutoCloseable {
         }
     }
 
-    /** @param renewals is shut down when this object is closed */
-    HeldPermits(PolicyStore policies, AsyncOperations operations, Time time, ScheduledExecutorService renewals) {
+    /** @param executor is shut down when this object is closed */
+    HeldPermits(PolicyStore policies, AsyncOperations operations, Time time, ScheduledExecutorService executor) {
         this.policies = policies;
         this.operations = operations;
         this.time = time;
-        this.renewals = renewals;
+        this.executor = executor;
+        this.renewals = new ScheduledCalls(time, executor);
+    }
+
+    ScheduledCalls renewals() {
+        return renewals;
     }
 
     /**
@@ -115,10 +155,10 @@ final class HeldPermits implements AutoCloseable {
 
     /** Starts to renew the permit that a call was granted. */
     synchronized void hold(LimitCall call) {
-        Held permit = new Held(call, time.nanoTime());
+        Held permit = new Held(call);
         held.put(permit.id, permit);
         heldByKey.merge(permit.key, 1, Integer::sum);
-        scheduleRound();
+        permit.schedule(permit.interval());
     }
 
     /** Returns how many permits this process holds under a Redis key. */
@@ -177,6 +217,7 @@ final class HeldPermits implements AutoCloseable {
     private synchronized Held remove(long id) {
         Held permit = held.remove(id);
         if (permit != null) {
+            renewals.remove(permit.redis, permit);
             heldByKey.computeIfPresent(permit.key, (key, count) -> count == 1 ? null : count - 1);
             releasingByKey
                     .computeIfAbsent(permit.key, key -> new ArrayDeque<>())
@@ -193,76 +234,26 @@ final class HeldPermits implements AutoCloseable {
         }
     }
 
-    private synchronized void scheduleRound() {
-        if (!scheduled && !held.isEmpty() && !renewals.isShutdown()) {
-            scheduled = true;
-            Future<?> unused = renewals.schedule(this::startRound, ROUND_MILLIS, TimeUnit.MILLISECONDS);
-        }
+    private synchronized boolean isHeld(long id) {
+        return held.containsKey(id);
     }
 
-    /** Each Redis gets a separate task, so that one that hangs does not delay the others. */
-    private synchronized void startRound() {
-        scheduled = false;
-        scheduleRound();
-        long now = time.nanoTime();
-        byCluster(held.values().stream()
-                        .filter(permit ->
-                                TimeUnit.NANOSECONDS.toMillis(now - permit.renewedNanos) >= permit.leaseMillis / 3)
-                        .toList())
-                .forEach((cluster, due) -> {
-                    if (!renewals.isShutdown() && renewingClusters.add(cluster)) {
-                        renewals.execute(() -> renew(cluster, due));
-                    }
-                });
-    }
-
-    private void renew(String cluster, List<Held> due) {
-        try {
-            for (int from = 0; from < due.size(); from += RENEWALS_PER_TRIP) {
-                List<Held> some = due.subList(from, Math.min(due.size(), from + RENEWALS_PER_TRIP));
-                long now = time.nanoTime();
-                List<Object> replies =
-                        send(cluster, some.stream().map(Held::renewal).toList());
-                for (int i = 0; i < replies.size(); i++) {
-                    if (!(replies.get(i) instanceof RedisUnavailableException)) {
-                        some.get(i).renewedNanos = now;
-                    }
-                }
-                // A renewal that reached Redis after the release has added the permit again.
-                send(cluster, noLongerHeld(some).stream().map(Held::release).toList());
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("could not renew the permits of concurrency limits on {}; trying again", cluster, e);
-        } finally {
-            synchronized (this) {
-                renewingClusters.remove(cluster);
-            }
-        }
-    }
-
-    private synchronized List<Held> noLongerHeld(List<Held> permits) {
-        return permits.stream().filter(permit -> !held.containsKey(permit.id)).toList();
-    }
-
-    private List<Object> send(String cluster, List<ScriptCall> calls) {
+    private void releaseAll(String cluster, List<Held> permits) {
         RedisConnection redis = policies.current().redis(cluster);
-        return redis == null || calls.isEmpty() ? List.of() : PipelinedCalls.eval(redis, calls, () -> {});
-    }
-
-    private static Map<String, List<Held>> byCluster(Collection<Held> permits) {
-        return permits.stream().collect(Collectors.groupingBy(permit -> permit.cluster));
+        if (redis != null) {
+            PipelinedCalls.eval(redis, permits.stream().map(Held::release).toList(), () -> {});
+        }
     }
 
     @Override
     public void close() {
         Map<String, List<Held>> remaining;
         synchronized (this) {
-            renewals.shutdownNow();
-            remaining = byCluster(held.values());
+            executor.shutdownNow();
+            remaining = held.values().stream().collect(Collectors.groupingBy(permit -> permit.cluster));
             held.clear();
             heldByKey.clear();
         }
-        remaining.forEach((cluster, permits) ->
-                send(cluster, permits.stream().map(Held::release).toList()));
+        remaining.forEach(this::releaseAll);
     }
 }

@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LimitDecider {
     private static final Logger LOG = LoggerFactory.getLogger(LimitDecider.class);
-    private static final int BACKGROUND_THREADS = 4;
 
     private final PolicyStore policies;
 
@@ -53,15 +52,12 @@ final class LimitDecider {
         this.policies = policies;
         this.operations = operations;
         this.memory = memory;
-        ScheduledExecutorService background = time.scheduler("redtier-permit-renewal", BACKGROUND_THREADS);
+        ScheduledExecutorService background = time.scheduler("redtier-permit-renewal", ScheduledCalls.THREADS);
         this.permits = new HeldPermits(policies, operations, time, background);
         this.fallback = new LocalFallbackLimiter(time::nanoTime, permits::count);
         this.costs = new ResponseCosts(policies, prepared, fallback, operations, meters);
-        this.refunds = new Refunds(
-                prepared,
-                fallback,
-                operations,
-                new OverdueRefunds(policies, new ScheduledCalls(time, background), time));
+        this.refunds =
+                new Refunds(prepared, fallback, operations, new OverdueRefunds(policies, permits.renewals(), time));
     }
 
     AsyncOperations operations() {

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * are renewed in time. Each Redis has its own batches: one that hangs does not delay the others. Thread-safe.
  */
 public final class ScheduledCalls {
+    /** The size of an executor: one thread for each Redis that hangs, and one more. */
+    public static final int THREADS = 4;
+
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledCalls.class);
     /** Tasks that are due within this time after another go into the same batch. */
     private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -49,7 +52,7 @@ public final class ScheduledCalls {
         private long number;
         private boolean waiting;
 
-        /** The call to send now; null ends the task. */
+        /** The call to send now; null ends the task, unless the task has added itself again. */
         protected abstract ScriptCall call();
 
         /**
@@ -59,6 +62,11 @@ public final class ScheduledCalls {
          * @return delay in ns until the next call; below 0: none
          */
         protected abstract long onReply(Object reply);
+
+        /** Returns whether the call is sent even after a failed round trip, which may have gone to another shard. */
+        protected boolean isAlwaysSent() {
+            return false;
+        }
     }
 
     /** Whether tasks are no longer run. */
@@ -66,7 +74,7 @@ public final class ScheduledCalls {
         return executor.isShutdown();
     }
 
-    /** Schedules a task. */
+    /** Schedules a task. The connection may be null if the task then returns no call. */
     public void add(RedisConnection redis, long after, Task task) {
         synchronized (queues) {
             queues.computeIfAbsent(redis, TaskQueue::new).add(task, time.nanoTime() + after);
@@ -108,6 +116,7 @@ public final class ScheduledCalls {
         private boolean busy;
         private boolean scheduled;
         private long wake;
+        private Future<?> timer;
 
         TaskQueue(RedisConnection redis) {
             this.redis = redis;
@@ -131,7 +140,10 @@ public final class ScheduledCalls {
             if (!scheduled || due - wake < 0) {
                 scheduled = true;
                 wake = due;
-                Future<?> unused = after(due - time.nanoTime(), this::run);
+                if (timer != null) {
+                    timer.cancel(false);
+                }
+                timer = after(due - time.nanoTime(), this::run);
             }
         }
 
@@ -224,8 +236,9 @@ public final class ScheduledCalls {
             }
             if (replies.stream().allMatch(RedisUnavailableException.class::isInstance)) {
                 // The others would run into the same timeout, some of them too late.
-                due.subList(next, due.size()).forEach(task -> tell(task, replies.get(0)));
-                return due.size();
+                List<Task> rest = due.subList(next, due.size());
+                rest.stream().filter(task -> !task.isAlwaysSent()).forEach(task -> tell(task, replies.get(0)));
+                rest.removeIf(task -> !task.isAlwaysSent());
             }
             return next;
         }
