@@ -15,6 +15,7 @@ import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLogs;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +65,7 @@ record CacheSnapshot<T>(
         CacheExpiry<? super T> expiry,
         NearCache<T> near,
         Clock clock,
-        ScheduledExecutorService renewals,
+        ScheduledCalls renewals,
         BatchSizer batchSizer,
         long settledAt) {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshot.class);

@@ -226,21 +226,20 @@ record CacheStore(
     }
 
     /**
-     * Deletes the value and blocks loads while its origin is written.
+     * Returns the call that deletes the value and blocks loads while its origin is written.
      *
      * @param goesOn whether this has begun before: the value is removed only if others could have stored one since
      * @param needsRoom whether a full Redis rejects the call, and keeps the value
      */
-    void blockLoads(String writer, Duration lease, boolean goesOn, boolean needsRoom) {
-        eval(
-                HOLD,
-                call(
-                        bytes(writer),
-                        bytes(lease.toMillis()),
-                        bytes(goesOn ? 1 : 0),
-                        bytes(channel),
-                        bytes(message),
-                        bytes(needsRoom ? 1 : 0)));
+    ScriptCall blockLoadsCall(String writer, Duration lease, boolean goesOn, boolean needsRoom) {
+        List<byte[]> arguments = List.of(
+                bytes(writer),
+                bytes(lease.toMillis()),
+                bytes(goesOn ? 1 : 0),
+                bytes(channel),
+                bytes(message),
+                bytes(needsRoom ? 1 : 0));
+        return new ScriptCall(HOLD, keys(), arguments, null);
     }
 
     /** Allows loads again, and caches nothing. */

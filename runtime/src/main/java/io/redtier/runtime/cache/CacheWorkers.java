@@ -8,6 +8,7 @@ import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.tag.TagLogs;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
@@ -44,7 +45,8 @@ public final class CacheWorkers implements AutoCloseable {
     private final PendingInvalidations pending;
     private final TagLogs tagLogs;
     private final ExecutorService loaders;
-    private final ScheduledExecutorService renewals;
+    private final ScheduledExecutorService timer;
+    private final ScheduledCalls renewals;
     private final Map<Place, InvalidationListener> listeners = new ConcurrentHashMap<>();
     private final Map<String, Generations> generations = new ConcurrentHashMap<>();
     private final Map<String, CacheLoads> loads = new ConcurrentHashMap<>();
@@ -60,9 +62,10 @@ public final class CacheWorkers implements AutoCloseable {
         this.nearHits = nearHits;
         this.notCached = new NotCachedReasons(time.clock());
         policies.reports().notCached(notCached::recent);
-        this.renewals = time.scheduler("redtier-cache-hold", 1);
+        this.timer = time.scheduler("redtier-cache-hold", ScheduledCalls.THREADS);
+        this.renewals = new ScheduledCalls(time, timer);
         this.pending = new PendingInvalidations(registry, new InvalidationSender(policies, this));
-        this.tagLogs = new TagLogs(policies, renewals, pending);
+        this.tagLogs = new TagLogs(policies, timer, pending);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
@@ -132,7 +135,7 @@ public final class CacheWorkers implements AutoCloseable {
     }
 
     /** Extends the leases of writers. */
-    ScheduledExecutorService renewals() {
+    ScheduledCalls renewals() {
         return renewals;
     }
 
@@ -184,7 +187,7 @@ public final class CacheWorkers implements AutoCloseable {
         awaitLeaseReleases();
         orphans.close();
         tagLogs.close();
-        renewals.shutdownNow();
+        timer.shutdownNow();
         listeners.values().forEach(InvalidationListener::close);
     }
 }

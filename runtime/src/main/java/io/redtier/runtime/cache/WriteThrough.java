@@ -3,12 +3,13 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.Invalidation;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScheduledCalls;
+import io.redtier.runtime.redis.ScriptCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +67,7 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
 
     private void begin(LoadBlock block, boolean needsRoom) {
         try {
-            block.begin(snapshot.renewals(), needsRoom);
+            block.begin(needsRoom);
         } catch (RedisUnavailableException e) {
             snapshot.failIfConfigured(e);
             LOG.debug("cache \"{}\" could not delete the old value before writing to the origin", snapshot.name(), e);
@@ -94,12 +95,14 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
      * Blocks loads of one key while its origin is written, however long that takes: the lease is renewed at every third
      * of its time, so that it ends soon after a process that died. Thread-safe.
      */
-    private static final class LoadBlock {
+    private static final class LoadBlock extends ScheduledCalls.Task {
+        private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
         private final CacheSnapshot<?> cache;
         private final CacheStore store;
-        private final Duration lease;
         private final String writer = UUID.randomUUID().toString();
-        private Future<?> renewal;
+        private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
+        private long sentAt;
         private boolean ended;
 
         /** Whether Redis had no memory for the value. Only the writer's thread uses it. */
@@ -108,51 +111,52 @@ record WriteThrough<T>(CacheSnapshot<T> snapshot, String key, T value) {
         LoadBlock(CacheSnapshot<?> cache, CacheStore store) {
             this.cache = cache;
             this.store = store;
-            this.lease = cache.lease();
+            this.sentAt = cache.clock().millis();
         }
 
-        /** @param executor renews the lease, also if this call fails, unless Redis has rejected it for lack of room */
-        synchronized void begin(ScheduledExecutorService executor, boolean needsRoom) {
-            scheduleRenewal(executor);
+        /** Starts the renewals even if this call fails, unless Redis has rejected it for lack of room. */
+        void begin(boolean needsRoom) {
             try {
-                store.blockLoads(writer, lease, false, needsRoom);
+                store.redis().eval(store.blockLoadsCall(writer, cache.lease(), false, needsRoom), Repeat.SAFE);
             } catch (RedisUnavailableException e) {
                 refused = needsRoom && ValueWrite.isOutOfMemory(e);
-                ended = refused;
                 throw e;
+            } finally {
+                if (!refused) {
+                    cache.renewals().add(store.redis(), untilRenewal(), this);
+                }
             }
         }
 
-        private void scheduleRenewal(ScheduledExecutorService executor) {
-            try {
-                renewal = executor.schedule(
-                        () -> renew(executor), Math.max(1, lease.toMillis() / 3), TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("Redtier was closed while {} was being written", store.valueKey());
-            }
+        private long untilRenewal() {
+            long elapsed = Math.max(0, cache.clock().millis() - sentAt);
+            return TimeUnit.MILLISECONDS.toNanos(Math.max(1, cache.lease().toMillis() / 3 - elapsed));
         }
 
-        private synchronized void renew(ScheduledExecutorService executor) {
+        @Override
+        protected synchronized ScriptCall call() {
             if (ended) {
-                return;
+                return null;
             }
-            // First, so that nothing that is thrown below ends the renewals.
-            scheduleRenewal(executor);
-            try {
-                store.blockLoads(writer, lease, true, false);
-            } catch (RedisUnavailableException e) {
-                LOG.debug("Redis is unavailable while {} is being written", store.valueKey(), e);
-            } catch (Throwable e) {
-                LOG.warn("could not renew the write lease of {}, retrying", store.valueKey(), e);
-            }
+            renewal = new CompletableFuture<>();
+            sentAt = cache.clock().millis();
+            return store.blockLoadsCall(writer, cache.lease(), true, false);
+        }
+
+        @Override
+        protected synchronized long onReply(Object reply) {
+            renewal.complete(null);
+            return Math.min(untilRenewal(), reply instanceof RedisUnavailableException ? RETRY_NANOS : Long.MAX_VALUE);
         }
 
         /** @param encoded cached if nothing else has changed the entry meanwhile; null: nothing is cached */
-        synchronized void end(EncodedEntry<?> encoded) {
-            ended = true;
-            if (renewal != null) {
-                renewal.cancel(false);
+        void end(EncodedEntry<?> encoded) {
+            synchronized (this) {
+                ended = true;
             }
+            // A renewal that reached Redis later would delete the new value. No reply comes if its thread has failed.
+            renewal.completeOnTimeout(null, 1, TimeUnit.MINUTES).join();
+            cache.renewals().remove(store.redis(), this);
             if (encoded == null) {
                 store.unblockLoads(writer);
             } else {

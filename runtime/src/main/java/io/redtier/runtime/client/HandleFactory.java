@@ -44,6 +44,7 @@ import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.PrefixedData;
 import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.trace.Tracing;
 import io.redtier.runtime.writebehind.PendingWrites;
 import io.redtier.runtime.writebehind.PolicyWriteBehind;
@@ -177,7 +178,7 @@ public final class HandleFactory implements AutoCloseable {
         return new PolicyWriteBehind<>(
                 values(name, type),
                 changes(name, type),
-                backgroundTasks.holds,
+                backgroundTasks.partitionLeases,
                 meters,
                 workers().members());
     }
@@ -276,13 +277,12 @@ public final class HandleFactory implements AutoCloseable {
 
     /** Runs the background tasks of one {@code Redtier} until it is closed. Thread-safe. */
     private static final class BackgroundTasks implements AutoCloseable {
-        /** One for each Redis that hangs, and one more. */
-        private static final int RENEWAL_THREADS = 4;
-
         /** Polls the mounted file. */
         final ScheduledExecutorService files = Time.system().scheduler("redtier-policy-file", 1);
         /** Renews the leases of write-behind partitions. */
-        final ScheduledExecutorService holds = Time.system().scheduler("redtier-write-behind", 1);
+        final ScheduledExecutorService holds = Time.system().scheduler("redtier-write-behind", ScheduledCalls.THREADS);
+
+        final ScheduledCalls partitionLeases = new ScheduledCalls(Time.system(), holds);
         /** Renews the leases of locks. */
         private final ScheduledExecutorService renewals;
         /** Shared by all locks. */
@@ -298,7 +298,7 @@ public final class HandleFactory implements AutoCloseable {
         final AsyncOperations operations = new AsyncOperations();
 
         BackgroundTasks(Time time) {
-            renewals = time.scheduler("redtier-lock-renewal", RENEWAL_THREADS);
+            renewals = time.scheduler("redtier-lock-renewal", ScheduledCalls.THREADS);
             locks = new LockServices(time, renewals);
             running.add(operations);
         }

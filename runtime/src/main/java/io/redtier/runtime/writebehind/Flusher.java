@@ -5,13 +5,13 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.runtime.BatchWriter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.WriteBehind.Stats;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -32,7 +32,7 @@ final class Flusher<T> implements AutoCloseable {
             PendingWrites<T> pendingWrites,
             Cache<T> values,
             BatchWriter<T> writer,
-            ScheduledExecutorService renewals,
+            ScheduledCalls renewals,
             Supplier<Stats> stats,
             MeterRegistry meters) {
         BatchRound<T> round = new BatchRound<>(

@@ -167,9 +167,8 @@ record Partition(RedisConnection redis, String base) {
         return (token > Long.parseLong(tokens[0]) ? token : Long.parseLong(tokens[1])) / 1000;
     }
 
-    boolean renew(String flusher, Duration lease) {
-        return isOne(
-                redis.eval(RENEW, List.of(owner()), List.of(bytes(flusher), bytes(lease.toMillis())), Repeat.SAFE));
+    ScriptCall renewal(String flusher, Duration lease) {
+        return new ScriptCall(RENEW, List.of(owner()), List.of(bytes(flusher), bytes(lease.toMillis())), null);
     }
 
     void release(String flusher) {

@@ -2,6 +2,7 @@ package io.redtier.runtime.writebehind;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -39,7 +39,7 @@ final class PartitionFlusher<T> implements Runnable {
     private final int number;
     private final PendingWrites<T> pendingWrites;
     private final BatchRound<T> round;
-    private final ScheduledExecutorService renewals;
+    private final ScheduledCalls renewals;
     private final CountDownLatch closed;
     private final Runnable each;
     /** Changes may be pending in several locations after a change of the policy. */
@@ -60,7 +60,7 @@ final class PartitionFlusher<T> implements Runnable {
             int number,
             PendingWrites<T> pendingWrites,
             BatchRound<T> round,
-            ScheduledExecutorService renewals,
+            ScheduledCalls renewals,
             CountDownLatch closed,
             Runnable each) {
         this.number = number;
@@ -75,7 +75,7 @@ final class PartitionFlusher<T> implements Runnable {
     public void run() {
         boolean open = true;
         // The library is closed, and this was started too late to be closed with it.
-        while (open && !renewals.isShutdown()) {
+        while (open && !renewals.isClosed()) {
             try {
                 open = !isClosedAfter(flush());
             } catch (Throwable e) {

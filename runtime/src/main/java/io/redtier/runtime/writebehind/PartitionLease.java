@@ -1,11 +1,11 @@
 package io.redtier.runtime.writebehind;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.ScheduledCalls;
+import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.ScriptValues;
 import java.time.Duration;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,14 +14,16 @@ import org.slf4j.LoggerFactory;
  * takes too long; if it is lost, the writing thread is interrupted. It ends at a deadline of this process' monotonic
  * clock.
  */
-final class PartitionLease implements AutoCloseable {
+final class PartitionLease extends ScheduledCalls.Task implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLease.class);
+    private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
 
     private final Partition partition;
     private final String flusher;
     private final Duration lease;
     private final Duration longestWrite;
-    private final Future<?> renewal;
+    private final ScheduledCalls renewals;
+    private long sentAt;
     private volatile long begun = System.nanoTime();
     private volatile long deadline;
     /** Guarded by this. */
@@ -40,14 +42,17 @@ final class PartitionLease implements AutoCloseable {
             Duration lease,
             long taken,
             Duration longestWrite,
-            ScheduledExecutorService executor) {
+            ScheduledCalls renewals) {
+        if (renewals.isClosed()) {
+            throw new RejectedExecutionException("this Redtier instance is closed");
+        }
         this.partition = partition;
         this.flusher = flusher;
         this.lease = lease;
         this.longestWrite = longestWrite;
         this.deadline = taken + lease.toNanos();
-        long third = lease.toNanos() / 3;
-        this.renewal = executor.scheduleWithFixedDelay(this::renew, third, third, TimeUnit.NANOSECONDS);
+        this.renewals = renewals;
+        renewals.add(partition.redis(), lease.toNanos() / 3, this);
     }
 
     /** Notes the start of a write. */
@@ -55,31 +60,33 @@ final class PartitionLease implements AutoCloseable {
         begun = System.nanoTime();
     }
 
-    private void renew() {
-        long before = System.nanoTime();
-        boolean inTime = before - begun < longestWrite.toNanos();
-        try {
-            if (inTime && isHeld() && partition.renew(flusher, lease)) {
-                deadline = before + lease.toNanos();
-                return;
-            }
-            deadline = before;
-        } catch (RedisUnavailableException e) {
-            LOG.debug("the lease of {} could not be renewed yet", partition.base(), e);
-        } catch (Throwable e) {
-            // An exception or error would end the renewals silently.
-            LOG.error("renewing the lease of {} failed", partition.base(), e);
+    @Override
+    protected synchronized ScriptCall call() {
+        if (writing == null) {
+            return null;
         }
-        if (!isHeld()) {
-            interrupt(inTime ? "another flusher holds the lease" : "a write has taken longer than " + longestWrite);
+        sentAt = System.nanoTime();
+        boolean inTime = sentAt - begun < longestWrite.toNanos();
+        if (inTime && isHeld()) {
+            return partition.renewal(flusher, lease);
         }
+        deadline = sentAt;
+        String reason = inTime ? "another flusher holds the lease" : "a write has taken longer than " + longestWrite;
+        LOG.warn("partition {} was abandoned while its changes were being written: {}", partition.base(), reason);
+        writing.interrupt();
+        // The writer may ignore an interrupt.
+        renewals.add(partition.redis(), lease.toNanos() / 3, this);
+        return null;
     }
 
-    private synchronized void interrupt(String reason) {
-        if (writing != null) {
-            LOG.warn("partition {} was abandoned while its changes were being written: {}", partition.base(), reason);
-            writing.interrupt();
+    @Override
+    protected long onReply(Object reply) {
+        if (reply instanceof RedisUnavailableException e) {
+            LOG.debug("the lease of {} could not be renewed yet", partition.base(), e);
+            return isHeld() ? RETRY_NANOS : 0;
         }
+        deadline = ScriptValues.isOne(reply) ? sentAt + lease.toNanos() : sentAt;
+        return isHeld() ? lease.toNanos() / 3 : 0;
     }
 
     boolean isHeld() {
@@ -88,7 +95,7 @@ final class PartitionLease implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        renewal.cancel(false);
+        renewals.remove(partition.redis(), this);
         writing = null;
         if (!isHeld()) {
             // Clears only our own interrupt.

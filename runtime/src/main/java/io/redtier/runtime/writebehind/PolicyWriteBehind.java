@@ -6,13 +6,13 @@ import io.redtier.runtime.Cache;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
 
     private final Cache<T> values;
     private final PendingWrites<T> pendingWrites;
-    private final ScheduledExecutorService renewals;
+    private final ScheduledCalls renewals;
     private final MeterRegistry meters;
     private final Set<AutoCloseable> running;
 
@@ -36,7 +36,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
     public PolicyWriteBehind(
             Cache<T> values,
             PendingWrites<T> pendingWrites,
-            ScheduledExecutorService renewals,
+            ScheduledCalls renewals,
             MeterRegistry meters,
             Set<AutoCloseable> running) {
         this.values = values;

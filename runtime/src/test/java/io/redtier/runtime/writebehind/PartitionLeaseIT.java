@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +56,8 @@ class PartitionLeaseIT {
         long before = System.nanoTime();
         assertThat(partition.take("me", LEASE, 10, Duration.ZERO, "", 0, 0).token())
                 .isPositive();
-        return new PartitionLease(partition, "me", LEASE, before, longestWrite, executor);
+        return new PartitionLease(
+                partition, "me", LEASE, before, longestWrite, new ScheduledCalls(Time.system(), executor));
     }
 
     @Test
@@ -63,6 +66,9 @@ class PartitionLeaseIT {
             lease.begin();
             assertThatThrownBy(() -> new CountDownLatch(1).await()).isInstanceOf(InterruptedException.class);
             assertThat(lease.isHeld()).isFalse();
+            assertThatThrownBy(() -> new CountDownLatch(1).await())
+                    .as("a writer that continues is interrupted again")
+                    .isInstanceOf(InterruptedException.class);
         }
         assertThat(Thread.interrupted()).isFalse();
     }
