@@ -31,7 +31,7 @@ public record Cause(String reason, String field, String message) {
                 "FieldValueRequired", field, detail.isEmpty() ? "Required value" : "Required value: " + detail);
     }
 
-    static Cause forbidden(String field, String detail) {
+    public static Cause forbidden(String field, String detail) {
         return new Cause("FieldValueForbidden", field, "Forbidden: " + detail);
     }
 

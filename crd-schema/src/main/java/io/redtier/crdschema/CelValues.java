@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Turns JSON into the values that rules see: typed by the schema, fields escaped so that each is a CEL identifier. */
-final class CelValues {
+public final class CelValues {
 
     private static final Set<String> RESERVED = Set.of(
             "true",
@@ -114,7 +114,7 @@ final class CelValues {
     }
 
     /** The name of a field as rules write it: {@code namespace} is {@code __namespace__}, {@code a-b} {@code a__dash__b}. */
-    static String escape(String name) {
+    public static String escape(String name) {
         if (RESERVED.contains(name)) {
             return "__" + name + "__";
         }

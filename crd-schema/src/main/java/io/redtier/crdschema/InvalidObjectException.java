@@ -13,7 +13,7 @@ public final class InvalidObjectException extends Exception {
     private final transient Status status;
     private final transient List<Cause> causes;
 
-    InvalidObjectException(String kind, String group, String name, List<Cause> causes) {
+    public InvalidObjectException(String kind, String group, String name, List<Cause> causes) {
         super(kind + "." + group + " \"" + name + "\" is invalid: " + summary(causes));
         this.causes = List.copyOf(causes);
         this.status = new StatusBuilder()

@@ -4,6 +4,7 @@ import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelOptions;
 import dev.cel.common.types.CelType;
+import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
@@ -14,7 +15,7 @@ import dev.cel.parser.CelStandardMacro;
 import java.util.EnumSet;
 
 /** The variables and functions that rules may use. */
-final class RuleEnvironment {
+public final class RuleEnvironment {
 
     private static final CelOptions OPTIONS = CelOptions.current()
             .enableHeterogeneousNumericComparisons(true)
@@ -42,14 +43,14 @@ final class RuleEnvironment {
 
     /** To check rules against the type of {@code self}, and to know the types of what is in them. */
     @SuppressWarnings("deprecation") // What replaces enableHomogeneousLiterals needs a runtime, too.
-    static CelCompiler typed(DeclaredType self, boolean optionalOldSelf) {
-        CelType old = optionalOldSelf ? OptionalType.create(self.type()) : self.type();
+    public static CelCompiler typed(CelType self, CelTypeProvider objects, boolean optionalOldSelf) {
+        CelType old = optionalOldSelf ? OptionalType.create(self) : self;
         return CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(OPTIONS.toBuilder().enableHomogeneousLiterals(true).build())
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-                .addVar("self", self.type())
+                .addVar("self", self)
                 .addVar("oldSelf", old)
-                .setTypeProvider(self.objects())
+                .setTypeProvider(objects)
                 .addLibraries(STRINGS, CelExtensions.sets(OPTIONS), CelExtensions.optional())
                 .addFunctionDeclarations(QuantityFunctions.declarations())
                 .addFunctionDeclarations(FormatFunction.declaration())

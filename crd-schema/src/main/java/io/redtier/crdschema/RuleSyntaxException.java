@@ -9,7 +9,7 @@ public final class RuleSyntaxException extends IllegalArgumentException {
     private final String rule;
     private final String detail;
 
-    RuleSyntaxException(String place, String rule, String detail) {
+    public RuleSyntaxException(String place, String rule, String detail) {
         super("the rule \"" + rule + "\" at " + place + " does not compile: " + detail);
         this.place = place;
         this.rule = rule;

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the parts of a structural schema that pruning, defaulting and rules have in common; null means "anything". */
-final class Schemas {
+public final class Schemas {
 
     private Schemas() {}
 
-    static Map<String, JSONSchemaProps> properties(JSONSchemaProps schema) {
+    public static Map<String, JSONSchemaProps> properties(JSONSchemaProps schema) {
         return schema == null || schema.getProperties() == null ? Map.of() : schema.getProperties();
     }
 
     /** The schema of all fields that are not named: the values of a map. Null if there is none. */
-    static JSONSchemaProps values(JSONSchemaProps schema) {
+    public static JSONSchemaProps values(JSONSchemaProps schema) {
         return schema == null || schema.getAdditionalProperties() == null
                 ? null
                 : schema.getAdditionalProperties().getSchema();
     }
 
-    static JSONSchemaProps items(JSONSchemaProps schema) {
+    public static JSONSchemaProps items(JSONSchemaProps schema) {
         return schema == null || schema.getItems() == null
                 ? null
                 : schema.getItems().getSchema();
@@ -47,11 +47,11 @@ final class Schemas {
         return schema != null && Boolean.TRUE.equals(schema.getXKubernetesPreserveUnknownFields());
     }
 
-    static boolean isEmbeddedResource(JSONSchemaProps schema) {
+    public static boolean isEmbeddedResource(JSONSchemaProps schema) {
         return schema != null && Boolean.TRUE.equals(schema.getXKubernetesEmbeddedResource());
     }
 
-    static boolean isIntOrString(JSONSchemaProps schema) {
+    public static boolean isIntOrString(JSONSchemaProps schema) {
         return schema != null && Boolean.TRUE.equals(schema.getXKubernetesIntOrString());
     }
 

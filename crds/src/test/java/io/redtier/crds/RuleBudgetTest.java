@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crdschema.InvalidObjectException;
-import io.redtier.crdschema.RuleBudget;
+import io.redtier.devcluster.apiserver.rulecost.RuleBudget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

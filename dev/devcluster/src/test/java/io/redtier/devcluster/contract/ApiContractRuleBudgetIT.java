@@ -3,7 +3,7 @@ package io.redtier.devcluster.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.redtier.crdschema.BudgetCases;
+import io.redtier.devcluster.apiserver.rulecost.BudgetCases;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.redtier.devcluster.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.crdschema.FunctionCases;
+import io.redtier.devcluster.apiserver.rulecost.FunctionCases;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

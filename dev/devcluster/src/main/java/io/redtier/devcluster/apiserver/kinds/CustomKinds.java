@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redtier.crdschema.CrdSchema;
 import io.redtier.crdschema.Descriptions;
 import io.redtier.crdschema.InvalidObjectException;
-import io.redtier.crdschema.RuleBudget;
+import io.redtier.devcluster.apiserver.rulecost.RuleBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;

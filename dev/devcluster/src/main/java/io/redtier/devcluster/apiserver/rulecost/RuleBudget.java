@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.CelValidationException;
@@ -8,6 +8,12 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redtier.crdschema.Cause;
+import io.redtier.crdschema.Descriptions;
+import io.redtier.crdschema.InvalidObjectException;
+import io.redtier.crdschema.RuleEnvironment;
+import io.redtier.crdschema.RuleSyntaxException;
+import io.redtier.crdschema.Schemas;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -141,7 +147,7 @@ public final class RuleBudget {
             for (int i = 0; i < rules.size(); i++) {
                 CelCompiler compiler = compilers.computeIfAbsent(
                         Boolean.TRUE.equals(rules.get(i).getOptionalOldSelf()),
-                        optional -> RuleEnvironment.typed(self, optional));
+                        optional -> RuleEnvironment.typed(self.type(), self.objects(), optional));
                 estimate(rules.get(i), compiler, self, path + ".x-kubernetes-validations[" + i + "]", times);
             }
         }

@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableCollection;
@@ -12,6 +12,8 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsBuilder;
+import io.redtier.crdschema.CelValues;
+import io.redtier.crdschema.Schemas;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 /**
  * How large the keys (or indices) and the values of a list or map are.

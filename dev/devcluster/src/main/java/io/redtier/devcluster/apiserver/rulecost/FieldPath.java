@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.redtier.crdschema;
+package io.redtier.devcluster.apiserver.rulecost;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
