@@ -1,8 +1,12 @@
 package io.redtier.runtime.document;
 
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names the policy features that were added after version 0.2.0. Instances report the features that they support, and
@@ -63,95 +67,72 @@ public final class Features {
     /** The instance can record traffic for {@code kubectl redtier advise}. */
     public static final String RECORDING = "recording";
 
+    private static final List<Feature<?>> OF_ENTRIES = List.of(
+            new Feature<>(JWT, LimitEntry.class, LimitEntry::usesToken),
+            new Feature<>(
+                    SECRET_KEYS, LimitEntry.class, limit -> limit.key().stream().anyMatch(LimitEntry.KeyPart::secret)),
+            new Feature<>(PLANS, LimitEntry.class, LimitEntry::hasSeveralRates),
+            new Feature<>(
+                    CALENDAR, LimitEntry.class, limit -> limit.algorithm() == LimitEntry.Algorithm.CalendarWindow),
+            new Feature<>(
+                    CONCURRENCY, LimitEntry.class, limit -> limit.algorithm() == LimitEntry.Algorithm.Concurrency),
+            new Feature<>(RESPONSE_COST, LimitEntry.class, limit -> limit.responseCost() != null),
+            new Feature<>(NOT_PATHS, LimitEntry.class, limit -> !limit.when()
+                    .notPaths()
+                    .isEmpty()),
+            new Feature<>(STATUSES, LimitEntry.class, limit -> !limit.when()
+                    .statuses()
+                    .isEmpty()),
+            new Feature<>(BY_NAME_ONLY, LimitEntry.class, limit -> limit.when().byNameOnly()),
+            new Feature<>(
+                    MAX_DEAD_LETTERS,
+                    QueueEntry.class,
+                    queue -> queue.maxDeadLetters() != QueueEntry.DEFAULT_MAX_DEAD_LETTERS),
+            new Feature<>(PAUSED, QueueEntry.class, QueueEntry::paused),
+            new Feature<>(QUEUE_RATE, QueueEntry.class, queue -> queue.rate() != null),
+            new Feature<>(TAGS, CacheEntry.class, CacheEntry::hasTags),
+            new Feature<>(
+                    IDENTITY_HEADERS,
+                    CacheEntry.class,
+                    cache -> cache.http() != null
+                            && !cache.http().identityHeaders().isEmpty()),
+            new Feature<>(LOAD_LIMIT, CacheEntry.class, cache -> cache.loadLimit() != null),
+            new Feature<>(STALE_IF_ERROR, CacheEntry.class, cache -> cache.staleIfError() != null),
+            new Feature<>(PURGE_ON_OVERFLOW, CacheEntry.class, cache -> cache.onRedisFailure()
+                    .purgeOnOverflow()));
+
     /** The features that this version implements. */
-    public static final Set<String> SUPPORTED = Set.of(
-            TAGS,
-            JWT,
-            SECRET_KEYS,
-            PLANS,
-            CALENDAR,
-            CONCURRENCY,
-            RESPONSE_COST,
-            NOT_PATHS,
-            STATUSES,
-            BY_NAME_ONLY,
-            IDENTITY_HEADERS,
-            MAX_DEAD_LETTERS,
-            PAUSED,
-            QUEUE_RATE,
-            LOAD_LIMIT,
-            STALE_IF_ERROR,
-            PURGE_ON_OVERFLOW,
-            RECORDING);
+    public static final Set<String> SUPPORTED = Stream.concat(
+                    OF_ENTRIES.stream().map(Feature::name), Stream.of(RECORDING))
+            .collect(Collectors.toUnmodifiableSet());
+
+    private record Feature<E>(String name, Class<E> kind, Predicate<E> condition) {
+        boolean isUsedBy(Record entry) {
+            return entry.getClass() == kind && condition.test(kind.cast(entry));
+        }
+    }
 
     private Features() {}
 
     /** Returns the features that a limit uses. An instance that lacks one of them does not apply the limit. */
     public static SortedSet<String> of(LimitEntry limit) {
-        SortedSet<String> used = new TreeSet<>();
-        if (limit.usesToken()) {
-            used.add(JWT);
-        }
-        if (limit.key().stream().anyMatch(LimitEntry.KeyPart::secret)) {
-            used.add(SECRET_KEYS);
-        }
-        if (limit.hasSeveralRates()) {
-            used.add(PLANS);
-        }
-        if (limit.algorithm() == LimitEntry.Algorithm.CalendarWindow) {
-            used.add(CALENDAR);
-        }
-        if (limit.algorithm() == LimitEntry.Algorithm.Concurrency) {
-            used.add(CONCURRENCY);
-        }
-        if (limit.responseCost() != null) {
-            used.add(RESPONSE_COST);
-        }
-        if (!limit.when().notPaths().isEmpty()) {
-            used.add(NOT_PATHS);
-        }
-        if (!limit.when().statuses().isEmpty()) {
-            used.add(STATUSES);
-        }
-        if (limit.when().byNameOnly()) {
-            used.add(BY_NAME_ONLY);
-        }
-        return used;
+        return usedBy(limit);
     }
 
     /** Returns the features that a queue uses. An instance that lacks one of them ignores that setting. */
     public static SortedSet<String> of(QueueEntry queue) {
-        SortedSet<String> used = new TreeSet<>();
-        if (queue.maxDeadLetters() != QueueEntry.DEFAULT_MAX_DEAD_LETTERS) {
-            used.add(MAX_DEAD_LETTERS);
-        }
-        if (queue.paused()) {
-            used.add(PAUSED);
-        }
-        if (queue.rate() != null) {
-            used.add(QUEUE_RATE);
-        }
-        return used;
+        return usedBy(queue);
     }
 
     /** Returns the features that a cache uses. An instance that lacks one of them uses the cache without it. */
     public static SortedSet<String> of(CacheEntry cache) {
-        SortedSet<String> used = new TreeSet<>();
-        if (cache.hasTags()) {
-            used.add(TAGS);
-        }
-        if (cache.http() != null && !cache.http().identityHeaders().isEmpty()) {
-            used.add(IDENTITY_HEADERS);
-        }
-        if (cache.loadLimit() != null) {
-            used.add(LOAD_LIMIT);
-        }
-        if (cache.staleIfError() != null) {
-            used.add(STALE_IF_ERROR);
-        }
-        if (cache.onRedisFailure().purgeOnOverflow()) {
-            used.add(PURGE_ON_OVERFLOW);
-        }
-        return used;
+        return usedBy(cache);
+    }
+
+    private static SortedSet<String> usedBy(Record entry) {
+        return OF_ENTRIES.stream()
+                .filter(feature -> feature.isUsedBy(entry))
+                .map(Feature::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }
