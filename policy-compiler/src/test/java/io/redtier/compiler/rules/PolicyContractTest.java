@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redtier.compiler.model.PolicyExceptions;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crdschema.InvalidObjectException;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,33 +36,11 @@ class PolicyContractTest {
     private static final Map<String, String> OTHER_DEFAULTS =
             Map.of("caches/ttlJitterPercent", "0 in released documents; the operator always writes the value");
 
-    private static final String SHORTER = "released documents may have less than 100ms";
-    private static final String LARGER = "released documents may have more";
-
-    /** Where the decoder takes what the CustomResourceDefinition refuses, and why. */
-    private static final Map<String, String> WIDER_BOUNDS = Map.ofEntries(
-            Map.entry("caches/ttl", SHORTER),
-            Map.entry("caches/negativeTtl", SHORTER),
-            Map.entry("caches/staleIfError/freshFor", SHORTER),
-            Map.entry("caches/staleIfError/retryAfter", SHORTER),
-            Map.entry("caches/stampedeProtection/lease", SHORTER),
-            Map.entry("caches/onRedisFailure/staleFor", SHORTER),
-            Map.entry("limits/rate/window", SHORTER),
-            Map.entry("caches/ttlJitterPercent", LARGER),
-            Map.entry("caches/stampedeProtection/beta", LARGER),
-            Map.entry("limits/rate/limit", LARGER),
-            Map.entry("limits/rate/burst", LARGER),
-            Map.entry("limits/rate/queueSize", LARGER),
-            Map.entry("limits/cost", LARGER),
-            Map.entry("caches/storage/maxValueSize", "released documents may have less than 64 bytes"));
-
     private static final List<String> DURATIONS = List.of("0s", "1ms", "99ms", "100ms", "999ms", "1s", "3s");
     private static final List<String> SIZES = List.of("0", "1", "63", "64");
     private static final List<String> SECTIONS = List.of("caches", "locks", "queues", "limits");
     private static final JsonNode PUBLISHED =
             PolicyDefinition.yaml(PolicyDefinition.read(Path.of("../docs/policy-document.schema.json")));
-    /** Where the published schema has no {@code default}, because durations and sizes share a definition. */
-    private static final Pattern DESCRIBED_DEFAULT = Pattern.compile("\\bdefault (\\w+)");
 
     private static final PolicyDefinition CACHES = PolicyDefinition.of("cachepolicies", CachePolicy.class, """
             keyPrefix: "catalog:"
@@ -174,7 +151,7 @@ class PolicyContractTest {
         assertThat(misdescribed)
                 .as("where policy-document.schema.json and the decoder differ")
                 .isEmpty();
-        assertThat(wider).isEqualTo(WIDER_BOUNDS.keySet());
+        assertThat(wider).isEqualTo(PolicyExceptions.fieldsWith("wider"));
     }
 
     /** Numbers, durations and sizes that both have, with their schemas in the CustomResourceDefinition. */
@@ -269,8 +246,7 @@ class PolicyContractTest {
     }
 
     private static String describedDefault(JsonNode schema, String otherwise) {
-        Matcher described = DESCRIBED_DEFAULT.matcher(schema.path("description").asText());
-        return schema.has("default") ? text(schema.get("default")) : described.find() ? described.group(1) : otherwise;
+        return schema.has("default") ? text(schema.get("default")) : otherwise;
     }
 
     private static String text(JsonNode value) {
