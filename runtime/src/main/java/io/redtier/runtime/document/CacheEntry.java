@@ -1,6 +1,7 @@
 package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.time.Duration;
 
@@ -30,6 +31,7 @@ import java.time.Duration;
  * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
  * @param loadLimit          bounds the concurrent loads of each instance; null for no bound
  * @param staleIfError       serves the last good value while the origin fails; null if values are fresh until their ttl
+ * @param options            internal; holds the settings that were added after version 1.2.0
  */
 public record CacheEntry(
         String cluster,
@@ -54,7 +56,58 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags,
         @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget,
         @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit,
-        @JsonInclude(JsonInclude.Include.NON_NULL) StaleIfError staleIfError) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) StaleIfError staleIfError,
+        @JsonUnwrapped CacheOptions options) {
+
+    /** Creates a cache with the settings of version 1.2.0. Use {@link #builder} for later settings. */
+    public CacheEntry(
+            String cluster,
+            String policy,
+            String keyPrefix,
+            Strategy strategy,
+            Duration ttl,
+            int ttlJitterPercent,
+            Duration negativeTtl,
+            RefreshAhead refreshAhead,
+            StampedeProtection stampedeProtection,
+            Storage storage,
+            NearCache nearCache,
+            ReadFrom readFrom,
+            OnRedisFailure onRedisFailure,
+            Invalidation invalidation,
+            WarmUp warmUp,
+            WriteBehind writeBehind,
+            HttpCaching http,
+            boolean suspended,
+            Tags tags,
+            OverBudget overBudget,
+            LoadLimit loadLimit,
+            StaleIfError staleIfError) {
+        this(
+                cluster,
+                policy,
+                keyPrefix,
+                strategy,
+                ttl,
+                ttlJitterPercent,
+                negativeTtl,
+                refreshAhead,
+                stampedeProtection,
+                storage,
+                nearCache,
+                readFrom,
+                onRedisFailure,
+                invalidation,
+                warmUp,
+                writeBehind,
+                http,
+                suspended,
+                tags,
+                overBudget,
+                loadLimit,
+                staleIfError,
+                CacheOptions.NONE);
+    }
 
     /** Creates a cache whose values are fresh until their ttl. */
     public CacheEntry(

@@ -197,6 +197,7 @@ public final class CacheEntryBuilder {
                 tags,
                 overBudget,
                 loadLimit,
-                staleIfError);
+                staleIfError,
+                new CacheOptions());
     }
 }

@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.declared.PolicyFields;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
@@ -57,7 +58,7 @@ class EntryBuildersTest {
 
     private static List<Object> setAll(Class<?> entry, Object builder) throws ReflectiveOperationException {
         List<Object> values = new ArrayList<>();
-        for (RecordComponent component : entry.getRecordComponents()) {
+        for (RecordComponent component : PolicyFields.components(entry)) {
             Object value = sample(component.getType(), values.size() + 2);
             builder.getClass()
                     .getMethod(component.getName(), component.getType())
@@ -69,8 +70,8 @@ class EntryBuildersTest {
 
     private static List<Object> components(Record entry) throws ReflectiveOperationException {
         List<Object> values = new ArrayList<>();
-        for (RecordComponent component : entry.getClass().getRecordComponents()) {
-            values.add(component.getAccessor().invoke(entry));
+        for (RecordComponent component : PolicyFields.components(entry.getClass())) {
+            values.add(entry.getClass().getMethod(component.getName()).invoke(entry));
         }
         return values;
     }
@@ -95,9 +96,9 @@ class EntryBuildersTest {
             case "Duration" -> Duration.ofSeconds(number);
             case "List" -> List.of("item" + number);
             case "Map" -> Map.of();
-            case "int", "double" -> Integer.valueOf(number);
-            case "long" -> Long.valueOf(number);
-            case "boolean" -> true;
+            case "int", "Integer", "double" -> Integer.valueOf(number);
+            case "long", "Long" -> Long.valueOf(number);
+            case "boolean", "Boolean" -> true;
             default -> null;
         };
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import io.redtier.runtime.declared.PolicyFields;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -57,10 +58,10 @@ class SchemaTest {
         assertThat(properties.fieldNames())
                 .as(record.getSimpleName())
                 .toIterable()
-                .containsExactlyElementsOf(Arrays.stream(record.getRecordComponents())
+                .containsExactlyElementsOf(PolicyFields.components(record).stream()
                         .map(RecordComponent::getName)
                         .toList());
-        for (RecordComponent component : record.getRecordComponents()) {
+        for (RecordComponent component : PolicyFields.components(record)) {
             JsonNode property = properties.get(component.getName());
             if (component.getType().isEnum()) {
                 List<String> constants = StreamSupport.stream(
