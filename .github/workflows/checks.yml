@@ -20,6 +20,15 @@ jobs:
       # The embedded Kubernetes gives each container a user namespace, which Ubuntu keeps from programs that it does not know.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: logs-tests
+          overwrite: true
+          path: |
+            target/lint.log
+            target/test.log
+            **/target/*-reports
 
   story:
     name: from the installation to the uninstall
@@ -32,6 +41,9 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./redtier demo --script install
       - run: ./redtier demo --script quickstart
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with: {name: logs-story, path: .redtier/*.log, include-hidden-files: true, overwrite: true}
 
   # The Kubernetes cases take hours in sequence, so each part gets a runner.
   parts:
@@ -77,5 +89,7 @@ jobs:
           name: ${{ matrix.part }}
           include-hidden-files: true
           path: |
+            .redtier/parts/*.log
+            .redtier/progress.log
             .redtier/kubernetes-tests
             !.redtier/kubernetes-tests/kubeconfig

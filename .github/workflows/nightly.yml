@@ -64,38 +64,61 @@ jobs:
       - run: ./mvnw -B -ntp verify
 
   # The parts are derived from the files, so a new test, case or scenario needs no change here.
-  parts:
+  build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 5
+    timeout-minutes: 40
+    permissions:
+      contents: read
+      actions: read
     outputs:
-      names: ${{ steps.list.outputs.names }}
+      jobs: ${{ steps.pack.outputs.jobs }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - id: list
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "17", cache: maven}
+      # Only this job gets them, because the others would skip a part that has passed on the same commit.
+      - name: Fetch the records of the last three nights
+        # A part without a record is packed by its estimate.
+        continue-on-error: true
+        timeout-minutes: 5
+        run: |
+          mkdir -p .redtier/parts "$RUNNER_TEMP/records"
+          for run in $(gh run list --workflow nightly.yml --event schedule --status completed --limit 3 --json databaseId --jq '.[].databaseId'); do
+            gh run download "$run" --pattern 'records-*' --dir "$RUNNER_TEMP/records/$run" || echo "Could not fetch the records of run $run."
+          done
+          find "$RUNNER_TEMP/records" -name records.tsv -exec cat {} + >.redtier/parts/records.tsv
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - name: Pack the parts into jobs
+        id: pack
         shell: bash
         run: |
-          names=$(./redtier test --parts --names | jq --raw-input --null-input --compact-output '[inputs]')
-          echo "names=$names" >>"$GITHUB_OUTPUT"
+          ./redtier test --parts --jobs --kind | sort --numeric-sort --reverse | tee "$RUNNER_TEMP/jobs"
+          jobs=$(jq --raw-input --null-input --compact-output \
+            '[inputs | split(" ") | {name: .[1], setup: .[2], java: .[3], parts: (.[4:] | join(" "))}]' "$RUNNER_TEMP/jobs")
+          echo "jobs=$jobs" >>"$GITHUB_OUTPUT"
+      - run: dev/cli/saved-build save "$RUNNER_TEMP/build.tar"
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with: {name: build, path: "${{ runner.temp }}/build.tar", compression-level: 1, retention-days: 3, overwrite: true}
 
-  part:
-    name: ${{ matrix.part }}, Java ${{ matrix.java }}
-    needs: parts
+  parts:
+    name: ${{ matrix.job.name }}
+    needs: build
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 280
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(needs.parts.outputs.names) }}
-        # The oldest supported version, and that of the images.
-        java: ["17", "25"]
-    env:
-      PART: ${{ matrix.part }}
+        job: ${{ fromJSON(needs.build.outputs.jobs) }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         # The upgrade tests build earlier releases from their commits.
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
+        with: {distribution: temurin, java-version: "${{ matrix.job.java }}", cache: maven}
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: {name: build, path: "${{ runner.temp }}"}
       # The embedded Kubernetes needs user namespaces. Tests take programs from conda-forge, and the runner has Miniconda.
       - name: Prepare
         run: |
@@ -103,26 +126,30 @@ jobs:
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge micromamba
           mkdir "$RUNNER_TEMP/bin" && ln -s "$RUNNER_TEMP/tools/bin/micromamba" "$RUNNER_TEMP/bin/"
           echo "$RUNNER_TEMP/bin" >>"$GITHUB_PATH"
-      - if: matrix.part == 'real-api' || startsWith(matrix.part, 'kubernetes-')
+      - if: matrix.job.setup == 'api-server' || matrix.job.setup == 'kind'
         uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
-        with: {version: v0.32.0, install_only: "${{ matrix.part != 'real-api' }}"}
-      - if: matrix.part == 'real-api'
+        with: {version: v0.32.0, install_only: "${{ matrix.job.setup != 'api-server' }}"}
+      - if: matrix.job.setup == 'api-server'
         run: echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
-      # Containers need root, and so do the network faults of the chaos tests.
-      - name: Run the part
+      - name: Run ${{ matrix.job.parts }}
         run: |
+          read -ra parts <<<"$JOB_PARTS"
           user=()
-          case $PART in scenario-images | scenario-compose | scenario-cpu-quota | chaos-*) user=(sudo --preserve-env env "PATH=$PATH") ;; esac
-          "${user[@]}" ./redtier test --parts --kind "$PART"
+          if [ "$AS_ROOT" = true ]; then
+            user=(sudo --preserve-env env "PATH=$PATH")
+            sudo cp --archive "$HOME/.m2" /root/
+          fi
+          "${user[@]}" dev/cli/run-job "$RUNNER_TEMP/build.tar" "${parts[@]}"
+        env:
+          JOB_PARTS: ${{ matrix.job.parts }}
+          AS_ROOT: ${{ matrix.job.setup == 'root' }}
       - if: always()
-        run: cat .redtier/parts/records.tsv >>"$GITHUB_STEP_SUMMARY"
-      - if: failure()
+        run: |
+          sudo chown --recursive "$USER" .redtier/parts
+          cat .redtier/parts/records.tsv >>"$GITHUB_STEP_SUMMARY"
+      - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        with:
-          name: ${{ matrix.part }}-java-${{ matrix.java }}
-          include-hidden-files: true
-          path: |
-            **/target/*-reports
-            .redtier/parts
-            .redtier/kubernetes-tests
-            !.redtier/kubernetes-tests/kubeconfig
+        with: {name: "records-${{ matrix.job.name }}", path: .redtier/parts/records.tsv, include-hidden-files: true, overwrite: true}
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with: {name: "logs-${{ matrix.job.name }}", path: .redtier/parts, include-hidden-files: true, overwrite: true}

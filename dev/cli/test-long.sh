@@ -1,18 +1,24 @@
 # shellcheck shell=bash
 # ./redtier test --parts: runs the parts of the long runs, records them, and resumes.
-# Sourced; expects ROOT, STATE, tools.sh, servers.sh and test-parts.sh. Checked by dev/cli/check-parts.
+# Sourced; expects ROOT, STATE, tools.sh, servers.sh, java.sh and test-parts.sh. Checked by dev/cli/check-parts.
+
+# shellcheck source=dev/cli/test-jobs.sh
+. "$ROOT/dev/cli/test-jobs.sh"
+# shellcheck source=dev/cli/test-logs.sh
+. "$ROOT/dev/cli/test-logs.sh"
 
 PARTS=${STATE:?}/parts
 # A line for each finished part, with fields separated by tabs: time, part, outcome, commit, seconds, Java version, arguments.
 PART_RECORDS=$PARTS/records.tsv
 
-# test_parts [--list | --names | --tables] [--since REVISION] [--kind] [NAME...]
+# test_parts [--list | --names | --jobs | --tables] [--since REVISION] [--kind] [NAME...]
 test_parts() {
   local action=run_parts since=HEAD kind='' names=() parts
   while [ $# -gt 0 ]; do
     case $1 in
       --list) action=list_parts ;;
       --names) action=name_parts ;;
+      --jobs) action=list_jobs ;;
       --tables) action=write_part_tables ;;
       --kind) kind=yes ;;
       --since)
@@ -21,7 +27,7 @@ test_parts() {
           || usage_error "test --parts: --since '$since' is not a commit in the history of HEAD; use one that git log shows"
         shift
         ;;
-      -*) usage_error "test --parts: unknown option '$1'; use --list, --names, --tables, --since REVISION or --kind" ;;
+      -*) usage_error "test --parts: unknown option '$1'; use --list, --names, --jobs, --tables, --since REVISION or --kind" ;;
       *) names+=("$1") ;;
     esac
     shift
@@ -29,7 +35,10 @@ test_parts() {
   parts=$(select_parts "${names[@]}") \
     || usage_error "test --parts: '${names[*]}' contains an unknown part; ./redtier test --parts --list shows the parts"
   [ -z "$kind" ] || parts=${parts//--kubernetes/--kubernetes --kind}
-  [ "$action" != name_parts ] || { name_parts "$parts" && return; }
+  if [[ $action == name_parts || $action == list_jobs ]]; then
+    "$action" "$parts"
+    return
+  fi
   ensure_jdk
   PART_JAVA=$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')
   PART_COMMITS=$(git -C "$ROOT" rev-parse "$since^{commit}" && git -C "$ROOT" rev-list --ancestry-path "$since..HEAD")
@@ -53,6 +62,8 @@ part_state() {
 }
 
 name_parts() { cut -d ' ' -f 1 <<<"$1"; }
+
+list_jobs() { plan_jobs "$PART_RECORDS" <<<"$1"; }
 
 list_parts() {
   local name arguments
@@ -83,8 +94,10 @@ record_part() {
   commit=$(current_commit)
   say "== $1: ./redtier $2"
   rm -f "$ROOT"/operator/target/{resilience,versions}.jsonl "$PARTS/$1".*.jsonl
+  start_part_logs "$1"
   run_part "$1" "$2" 2>&1 | tee "$PARTS/$1.log" || outcome=failed
   seconds=$((SECONDS - begin))
+  keep_part_logs "$1" "$outcome"
   for table in resilience versions; do
     [ ! -f "$ROOT/operator/target/$table.jsonl" ] || cp "$ROOT/operator/target/$table.jsonl" "$PARTS/$1.$table.jsonl"
   done

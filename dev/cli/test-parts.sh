@@ -33,10 +33,10 @@ classes_of() {
   integration_classes | awk -v group="$1" '$1 == group { print $3 }' | paste -sd ,
 }
 
-# pack NAME COMMAND SEPARATOR: reads lines of a member and its minutes, and prints numbered parts with as many members as fit,
+# pack NAME COMMAND SEPARATOR [MINUTES]: reads lines of a member and its minutes, and prints numbered parts with as many members as fit,
 # in the format of estimated_parts.
 pack() {
-  awk -v name="$1" -v command="$2" -v separator="$3" -v limit="$PART_MINUTES" '
+  awk -v name="$1" -v command="$2" -v separator="$3" -v limit="${4:-$PART_MINUTES}" '
     {
       for (part = 1; part <= parts && minutes[part] + $2 > limit; part++);
       if (part > parts) parts = part; else members[part] = members[part] separator

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Finds tests and scenarios that no workflow runs. Sourced; expects ROOT, java.sh and test-parts.sh. Checked by dev/cli/check-parts.
+# Finds tests and scenarios that no workflow runs. Sourced; expects ROOT, java.sh, test-parts.sh and test-jobs.sh.
+# Checked by dev/cli/check-parts.
 
 # project_files FIND_ARGUMENT...
 project_files() {
@@ -8,13 +9,21 @@ project_files() {
 
 # Prints a line for each test, case or scenario that the nightly workflow would leave out.
 unselected() {
-  local parts tests workflow=.github/workflows/nightly.yml file
+  local parts jobs setup tests workflow=.github/workflows/nightly.yml file
   parts=$(all_parts)
   mapfile -t tests < <(project_files -path '*/src/test/*.java')
-  grep -qE 'redtier test --parts --names *\|' "$ROOT/$workflow" && grep -qE 'redtier test --parts --kind "[$]PART"$' "$ROOT/$workflow" \
-    || echo "$workflow: does not run all parts; build its matrix from ./redtier test --parts --names"
-  grep -qE "^ *java: \[.*\"$IMAGE_JAVA_VERSION\"" <(sed -n '/^  part:/,/^  [^ ]/p' "$ROOT/$workflow") \
-    || echo "$workflow: does not use Java $IMAGE_JAVA_VERSION, as the images do; add it to the matrix"
+  grep -qE 'redtier test --parts --jobs --kind *\|' "$ROOT/$workflow" && grep -qE 'dev/cli/run-job [^ ]+ "[$]\{parts\[@]}"$' "$ROOT/$workflow" \
+    || echo "$workflow: does not run all parts; build its matrix from ./redtier test --parts --jobs --kind"
+  grep -qE 'java-version: .*matrix\.job\.java' "$ROOT/$workflow" \
+    || echo "$workflow: ignores the Java versions of the jobs; install matrix.job.java"
+  jobs=$(plan_jobs /dev/null <<<"$parts")
+  cut -d ' ' -f 3 <<<"$jobs" | sort -u | while read -r setup; do
+    [ "$setup" = plain ] || grep -qF "matrix.job.setup == '$setup'" "$ROOT/$workflow" \
+      || echo "$workflow: does not provide the setup $setup; add a step for it"
+  done
+  # From here on, only the parts count that a job runs on the Java version of the images.
+  parts=$(awk -v java="$IMAGE_JAVA_VERSION" 'NR == FNR { if ($4 == java) for (i = 5; i <= NF; i++) planned[$i]; next } $1 in planned' \
+    <(echo "$jobs") - <<<"$parts")
   for file in $(project_files \( -path './dev/demo/stories/*' -o -path './dev/kubernetes/cases/*' \)); do
     case $file in
       dev/demo/*) grep -qE " demo --script ${file#dev/demo/stories/}\$" <<<"$parts" ;;

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Compares the time limits of workflow jobs with estimates. Sourced; expects ROOT and test-parts.sh. Checked by dev/cli/check-parts.
+# Compares the time limits of workflow jobs with estimates. Sourced; expects ROOT, test-parts.sh and test-jobs.sh.
+# Checked by dev/cli/check-parts.
 
 # The estimated minutes that a fresh runner needs for downloads and the build.
 BUILD_MINUTES=10
@@ -8,7 +9,8 @@ MARGIN_PERCENT=25
 
 # time_limit_problems WORKFLOW...: prints a line for each missing limit, limit that is too small, and command without an estimate.
 time_limit_problems() {
-  PART_LINES=$(estimated_parts) awk -v build="$BUILD_MINUTES" -v margin="$MARGIN_PERCENT" '
+  PART_LINES=$(estimated_parts) awk -v build="$BUILD_MINUTES" -v margin="$MARGIN_PERCENT" \
+    -v packed="$JOB_MINUTES" -v part_limit="$PART_LIMIT_MINUTES" '
     # Sets total and longest to the minutes of the parts with one of the names, or of all parts. Returns the total.
     function measure(names,    line, word, i) {
       total = longest = 0
@@ -28,7 +30,17 @@ time_limit_problems() {
       if (rest == "./redtier test --parts \"$PART\"" && matrix in listed) return listed[matrix]
       if (rest == "./redtier test --kubernetes") return measure("kubernetes")
       if (sub(/^\.\/redtier demo --script /, "scenario-", rest) && measure(rest)) return total
-      if (command == ".ci/run" || command == "./redtier test" || command == "./mvnw -B -ntp verify") return 20
+      if (rest == "./redtier test --parts --jobs") return 0
+      if (command ~ /^dev\/cli\/saved-build save /) return build
+      if (command ~ /^dev\/cli\/run-job /) {
+        measure("")
+        if (longest * (100 + margin) > part_limit * 100) print job ": a part of " longest " minutes may be stopped; divide it, or raise PART_LIMIT_MINUTES"
+        # The other parts must still finish if one hangs.
+        return packed + part_limit
+      }
+      if (command == ".ci/run") return estimate("./redtier lint") + estimate("./redtier test")
+      if (command == "./redtier lint") return 6
+      if (command == "./redtier test" || command == "./mvnw -B -ntp verify") return 20
       if (command == "./redtier docs check") return 10
       if (command ~ /^\.\/redtier release .* (build|publish sign)$/) return 15
       if (command ~ /^dev\/release\/scan /) return 5
