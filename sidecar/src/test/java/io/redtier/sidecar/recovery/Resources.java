@@ -31,6 +31,7 @@ final class Resources {
             Map.entry("redtier-cache-release", CLIENTS * 2),
             Map.entry("redtier-lock-renewal", 8),
             Map.entry("redtier-permit-renewal", 4),
+            Map.entry("redtier-write-behind", 4),
             Map.entry("redtier-queue", 8),
             Map.entry("redtier-limits", 16));
 
