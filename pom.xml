@@ -62,7 +62,7 @@
     <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=io.redtier.testredis.*</test.extensions>
     <!-- Without these programs, the integration tests of a module that uses dev/testredis are skipped. With CI=true, they fail. -->
     <it.programs>redis-server,redis-cli,openssl,kill</it.programs>
-    <!-- Whether the embedded API server accepts a new CRD without estimating the cost of its rules. RuleBudgetTest in crds does that. -->
+    <!-- Whether the embedded API server accepts a new CRD without estimating the cost of its rules. RuleBudgetTest does that. -->
     <test.skip-rule-budget>false</test.skip-rule-budget>
     <!-- Each TLS endpoint of a test encrypts its throwaway key in memory, by default with 10,000 iterations. -->
     <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1</test.keystores>
