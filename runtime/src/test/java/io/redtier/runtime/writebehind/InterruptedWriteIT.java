@@ -10,9 +10,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
 import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.file.Path;
@@ -67,8 +69,8 @@ class InterruptedWriteIT {
                     new AtomicLong(),
                     () -> closed.getCount() == 0,
                     meters);
-            Thread thread =
-                    new Thread(new PartitionFlusher<>(PARTITION, pendingWrites, round, renewals, closed, () -> {}));
+            Thread thread = new Thread(new PartitionFlusher<>(
+                    PARTITION, pendingWrites, round, new ScheduledCalls(Time.system(), renewals), closed, () -> {}));
             thread.start();
             assertThat(writing.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(redis.get(BASE + ":owner")).isEqualTo("me");
