@@ -220,7 +220,7 @@ class CacheGuaranteesIT {
                                 .get("42", key -> "new")
                                 .value())
                         .isEqualTo("new");
-                assertThat(redis.exists("catalog:products:generation")).isTrue();
+                await("the repair in the background").until(() -> redis.exists("catalog:products:generation"));
             }
         }
     }
