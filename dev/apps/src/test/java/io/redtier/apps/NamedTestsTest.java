@@ -23,10 +23,10 @@ class NamedTestsTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
     private static final Pattern TEST_NAME = Pattern.compile("`([A-Z][a-z]\\w*(?:IT|Test))`");
-    private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|Property)\\b");
+    private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|TestFactory|Property)\\b");
 
     /** The annotations of one method, up to its return type. */
-    private static final Pattern ANNOTATIONS = Pattern.compile("(?ms)^    @.*?^    void ");
+    private static final Pattern ANNOTATIONS = Pattern.compile("(?ms)^    @.*?^    (void|\\w+<DynamicTest>) ");
 
     @ParameterizedTest
     @ValueSource(strings = {"guarantees.md", "stored-formats.md"})
