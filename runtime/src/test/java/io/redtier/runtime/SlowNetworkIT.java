@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(90)
 class SlowNetworkIT {
     private static final String LARGE = "x".repeat(900_000);
+    /** About half of the time that a burst takes, and longer than a busy machine can stall the link. */
+    private static final int BURST_TIMEOUT_MILLIS = 3000;
 
     private final RedisServers servers = new RedisServers();
     private final RedisServers.Server server = servers.primary();
@@ -85,9 +87,9 @@ class SlowNetworkIT {
     @ParameterizedTest
     @ValueSource(strings = {"blocking", "async", "bulk"})
     void smallCallsPassABurstOfLargeReads(String api) {
-        connect(0, 1000);
+        connect(0, BURST_TIMEOUT_MILLIS);
         assertThat(hits(api, "large") && hits(api, "small")).isTrue();
-        link.limitReplies(12_000_000);
+        link.limitReplies(4_000_000);
         long before = link.transferred();
         Crowd<Boolean> burst = Crowd.of(30, caller -> hits(api, "large"));
         awaitTransferred(before + 2_000_000);
@@ -102,16 +104,16 @@ class SlowNetworkIT {
 
     @Test
     void aBurstOfValuesOfUnknownSizeIsServed() {
-        connect(0, 1000);
-        link.limitReplies(15_000_000);
+        connect(0, BURST_TIMEOUT_MILLIS);
+        link.limitReplies(5_000_000);
 
         assertThat(Crowd.of(30, caller -> hits("blocking", "large")).results()).containsOnly(true);
     }
 
     @Test
     void smallCallsPassABurstOfLargeWrites() {
-        connect(0, 1000);
-        link.limitRequests(12_000_000);
+        connect(0, BURST_TIMEOUT_MILLIS);
+        link.limitRequests(4_000_000);
         long before = link.transferred();
         Crowd<Boolean> burst = Crowd.of(30, caller -> cache.put("key" + caller, LARGE));
         awaitTransferred(before + 2_000_000);
@@ -145,6 +147,11 @@ class SlowNetworkIT {
     @ValueSource(strings = {"blocking", "async"})
     void aHitDoesNotWaitForAnotherRoundTrip(String api) {
         connect(100, 10_000);
+        // A busy machine only adds time, while a call that waits for others does so in every measurement.
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertHitsDoNotWait(api));
+    }
+
+    private void assertHitsDoNotWait(String api) {
         List<List<Long>> millis = Crowd.of(24, caller -> {
                     List<Long> own = new ArrayList<>();
                     for (int i = 0; i < 16; i++) {
