@@ -168,8 +168,13 @@ final class NeighborRun {
     }
 
     private Reply read(Sidecar sidecar, Page page, int variant) {
+        Set<String> leases = kind.isRedisHealthy() ? world.leases() : null;
         long askedAt = System.nanoTime();
         Reply reply = expectOk(sidecar, "GET " + page.target(variant), variant, 0);
+        if (leases != null && !reply.isHit()) {
+            // The store follows the response. Even without a disturbance, a read during the store can load again.
+            ApiWorld.patiently().until(() -> leases.containsAll(world.leases()));
+        }
         for (Change change : changes) {
             if (reply.status() == 200
                     && change.page().equals(page)

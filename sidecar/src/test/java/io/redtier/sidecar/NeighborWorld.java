@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -16,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import redis.clients.jedis.Jedis;
 
 /** The servers of one seed of {@link NeighborsIT}: Redis, an app, two sidecars, and a library that purges caches. */
 final class NeighborWorld implements AutoCloseable {
@@ -112,6 +115,13 @@ final class NeighborWorld implements AutoCloseable {
     /** Returns whether Redis has confirmed the purge. */
     boolean purge(String cache) {
         return library.cache(cache, Object.class).invalidateAll();
+    }
+
+    /** Returns the keys of the loads that are running. */
+    Set<String> leases() {
+        try (Jedis connection = redis.connect()) {
+            return connection.keys(KeySchema.leaseKey("*"));
+        }
     }
 
     boolean hasPendingInvalidations() {
