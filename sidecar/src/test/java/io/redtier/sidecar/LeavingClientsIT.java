@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpClient;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -52,15 +52,11 @@ class LeavingClientsIT {
                 request.response().end("second");
             }
         });
-        HttpClient impatient = HttpClient.newHttpClient();
-        CompletableFuture<?> gone = impatient.sendAsync(
-                HttpRequest.newBuilder(world.uri("/c/left"))
-                        .timeout(Duration.ofMillis(500))
-                        .build(),
-                BodyHandlers.ofString());
-        await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> !held.isEmpty());
-        assertThat(gone.handle((answer, failure) -> failure != null).get(30, TimeUnit.SECONDS))
-                .isTrue();
+        URI page = world.uri("/c/left");
+        try (RawClient leaving = new RawClient(page.getPort())) {
+            leaving.send("GET /c/left HTTP/1.1\r\nHost: " + page.getAuthority() + "\r\n\r\n");
+            await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> !held.isEmpty());
+        }
         assertThat(Stream.of(world.get("/c/left")).map(HttpResponse::body)).containsExactly("second");
     }
 
