@@ -37,6 +37,8 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ServerRefusal;
+import io.redtier.operator.threads.ControllerShare;
+import io.redtier.operator.threads.NamespaceShares;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,14 +64,16 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
     private final ProgressQuery query;
     private final EventRecorder events;
     private final Clock clock;
+    private final ControllerShare<RedisBackup> share;
 
     public RedisBackupReconciler(
-            KubernetesClient client, ImageSettings settings, ProgressQuery query, EventRecorder events, Clock clock) {
+            KubernetesClient client, ImageSettings settings, ProgressQuery query, EventRecorder events, Clock clock, NamespaceShares shares) {
         this.client = client;
         this.settings = settings;
         this.query = query;
         this.events = events;
         this.clock = clock;
+        this.share = shares.of(RedisBackup.class);
     }
 
     @Override
@@ -80,11 +84,15 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                         .withLabelSelector(BackupJob.LABEL)
                         .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(RedisBackup.class, false))
                         .build(),
-                context));
+                context), share);
     }
 
     @Override
     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
+        return share.run(backup, context, () -> reconcileNow(backup, context));
+    }
+
+    private UpdateControl<RedisBackup> reconcileNow(RedisBackup backup, Context<RedisBackup> context) {
         Optional<BackupRecord> original = BackupRecord.ofOriginal(backup);
         if (original.isEmpty()) {
             record(backup);

@@ -4,10 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.redtier.crds.externalredis.ExternalRedis;
-import io.redtier.operator.DaemonThreads;
+import io.redtier.operator.threads.SharedExecutor;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jboss.logging.Logger;
 
 /**
@@ -18,10 +16,11 @@ final class DeletedExternalRedis extends AbstractEventSource<Void, ExternalRedis
         implements ResourceEventAware<ExternalRedis> {
 
     private static final Logger LOG = Logger.getLogger(DeletedExternalRedis.class);
+    private static final int THREADS = 8;
 
     private final KubernetesClient client;
     private final Observation observation;
-    private ExecutorService executor;
+    private SharedExecutor executor;
 
     DeletedExternalRedis(KubernetesClient client, Observation observation) {
         super(Void.class, "deleted");
@@ -32,14 +31,14 @@ final class DeletedExternalRedis extends AbstractEventSource<Void, ExternalRedis
     @Override
     public synchronized void start() {
         super.start();
-        executor = Executors.newSingleThreadExecutor(new DaemonThreads("deleted-externalredis"));
+        executor = new SharedExecutor("deleted-externalredis", THREADS);
     }
 
     @Override
     public synchronized void stop() {
         super.stop();
         if (executor != null) {
-            executor.shutdownNow();
+            executor.pool().shutdownNow();
             executor = null;
         }
     }
@@ -48,7 +47,7 @@ final class DeletedExternalRedis extends AbstractEventSource<Void, ExternalRedis
     @Override
     public synchronized void onResourceDeleted(ExternalRedis external) {
         if (executor != null) {
-            executor.execute(() -> removeUsers(external));
+            executor.of(external.getMetadata().getNamespace()).execute(() -> removeUsers(external));
         }
     }
 

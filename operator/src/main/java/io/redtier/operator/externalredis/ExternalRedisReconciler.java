@@ -24,6 +24,8 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.threads.ControllerShare;
+import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,14 +51,16 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
     private final EventRecorder events;
     private final LatestUsage usage;
     private final Clock clock;
+    private final ControllerShare<ExternalRedis> share;
 
     public ExternalRedisReconciler(
-            Observation observation, KubernetesClient client, EventRecorder events, LatestUsage usage, Clock clock) {
+            Observation observation, KubernetesClient client, EventRecorder events, LatestUsage usage, Clock clock, NamespaceShares shares) {
         this.observation = observation;
         this.client = client;
         this.events = events;
         this.usage = usage;
         this.clock = clock;
+        this.share = shares.of(ExternalRedis.class);
     }
 
     @Override
@@ -69,11 +73,16 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
                                 .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(ExternalRedis.class, false))
                                 .build(),
                         context),
-                new DeletedExternalRedis(client, observation));
+                new DeletedExternalRedis(client, observation),
+                share);
     }
 
     @Override
     public UpdateControl<ExternalRedis> reconcile(ExternalRedis external, Context<ExternalRedis> context) {
+        return share.run(external, context, () -> reconcileNow(external, context));
+    }
+
+    private UpdateControl<ExternalRedis> reconcileNow(ExternalRedis external, Context<ExternalRedis> context) {
         Look look = observation.look(
                 external,
                 access(client, external),

@@ -9,6 +9,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CachePolicy;
+import io.redtier.operator.threads.ControllerShare;
+import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,18 +22,20 @@ import java.util.concurrent.TimeUnit;
 public class CachePolicyReconciler implements Reconciler<CachePolicy> {
 
     private final PolicyController controller;
+    private final ControllerShare<CachePolicy> share;
 
-    public CachePolicyReconciler(PolicyController controller) {
+    public CachePolicyReconciler(PolicyController controller, NamespaceShares shares) {
         this.controller = controller;
+        this.share = shares.of(CachePolicy.class);
     }
 
     @Override
     public List<EventSource<?, CachePolicy>> prepareEventSources(EventSourceContext<CachePolicy> context) {
-        return controller.eventSources(PolicyKind.CACHE);
+        return List.of(controller.eventSource(PolicyKind.CACHE), share);
     }
 
     @Override
     public UpdateControl<CachePolicy> reconcile(CachePolicy policy, Context<CachePolicy> context) {
-        return controller.reconcile(PolicyKind.CACHE, policy, new CachePolicy());
+        return share.run(policy, context, () -> controller.reconcile(PolicyKind.CACHE, policy, new CachePolicy()));
     }
 }

@@ -16,7 +16,6 @@ import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.List;
 
 /** What the reconcilers of both kinds of policy have in common. Thread-safe. */
 @ApplicationScoped
@@ -81,8 +80,8 @@ public class PolicyController {
     }
 
     /** What has policies of a kind reconciled again. */
-    <P extends CustomResource<?, PolicyStatus>> List<EventSource<?, P>> eventSources(PolicyKind kind) {
-        return List.of(new PolicyEvents<>(kind));
+    <P extends CustomResource<?, PolicyStatus>> EventSource<?, P> eventSource(PolicyKind kind) {
+        return new PolicyEvents<>(kind);
     }
 
     /**

@@ -9,6 +9,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.threads.ControllerShare;
+import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,18 +22,20 @@ import java.util.concurrent.TimeUnit;
 public class RateLimitPolicyReconciler implements Reconciler<RateLimitPolicy> {
 
     private final PolicyController controller;
+    private final ControllerShare<RateLimitPolicy> share;
 
-    public RateLimitPolicyReconciler(PolicyController controller) {
+    public RateLimitPolicyReconciler(PolicyController controller, NamespaceShares shares) {
         this.controller = controller;
+        this.share = shares.of(RateLimitPolicy.class);
     }
 
     @Override
     public List<EventSource<?, RateLimitPolicy>> prepareEventSources(EventSourceContext<RateLimitPolicy> context) {
-        return controller.eventSources(PolicyKind.RATE_LIMIT);
+        return List.of(controller.eventSource(PolicyKind.RATE_LIMIT), share);
     }
 
     @Override
     public UpdateControl<RateLimitPolicy> reconcile(RateLimitPolicy policy, Context<RateLimitPolicy> context) {
-        return controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy());
+        return share.run(policy, context, () -> controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy()));
     }
 }

@@ -19,26 +19,23 @@ import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.Informers;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.threads.ControllerShare;
+import io.redtier.operator.threads.NamespaceShares;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Runs the steps of a reconciliation, and releases the state of deleted RedisClusters. Thread-safe. */
 @Singleton
 final class StepRunner {
 
-    /** The turn of a RedisCluster is lost if the one before it is deleted. */
-    private static final Duration UNLESS_WOKEN = Duration.ofSeconds(10);
-
     private final SentinelEventSource sentinels;
     private final StatusReport report;
     private final QuietChecks quiet;
-    private final NamespaceShares shares;
+    private final ControllerShare<RedisCluster> share;
     private final Slot<LastResults> results;
     private final Slot<Boolean> hasObserved;
 
@@ -47,11 +44,11 @@ final class StepRunner {
             StatusReport report,
             QuietChecks quiet,
             ClusterMemory memory,
-            @ConfigProperty(name = "quarkus.operator-sdk.concurrent-reconciliation-threads") int threads) {
+            NamespaceShares shares) {
         this.sentinels = sentinels;
         this.report = report;
         this.quiet = quiet;
-        this.shares = new NamespaceShares(threads, sentinels::trigger);
+        this.share = shares.of(RedisCluster.class);
         this.results = memory.slot();
         this.hasObserved = memory.slot();
     }
@@ -79,12 +76,13 @@ final class StepRunner {
     List<EventSource<?, RedisCluster>> eventSources(EventSourceContext<RedisCluster> context) {
         List<EventSource<?, RedisCluster>> all = new ArrayList<>(Informers.of(context));
         all.add(sentinels);
+        all.add(share);
         return all;
     }
 
     UpdateControl<RedisCluster> run(
             List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
-        return shares.use(ResourceID.fromResource(resource), () -> {
+        return share.run(resource, context, () -> {
                     LastResults last =
                             results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
                     Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
@@ -106,8 +104,7 @@ final class StepRunner {
                         sentinels.onResourceDeleted(pass.cluster);
                     }
                     return pass.result;
-                })
-                .orElseGet(() -> UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(UNLESS_WOKEN));
+                });
     }
 
     /** Records that this process has observed the Redis nodes as the leader. */

@@ -14,6 +14,7 @@ import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -57,7 +58,8 @@ class RestoredBackupMockTest {
                         settings.injection(),
                         new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
                         new EventRecorder(client, clock, settings.operator()),
-                        clock),
+                        clock,
+                        new NamespaceShares(32)),
                 // The test writes results as a change of the status, which the controller must notice.
                 controller -> controller.withGenerationAware(false));
         operator.start();

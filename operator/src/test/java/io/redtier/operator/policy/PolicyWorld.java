@@ -41,6 +41,7 @@ import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -190,8 +191,9 @@ public final class PolicyWorld implements AutoCloseable {
                 .withCloseClientOnStop(false));
         PolicyController controller = new PolicyController(
                 control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor, queues);
-        started.register(new CachePolicyReconciler(controller));
-        started.register(new RateLimitPolicyReconciler(controller));
+        NamespaceShares shares = new NamespaceShares(32);
+        started.register(new CachePolicyReconciler(controller, shares));
+        started.register(new RateLimitPolicyReconciler(controller, shares));
         started.start();
         return started;
     }
