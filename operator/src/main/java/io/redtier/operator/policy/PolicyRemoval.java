@@ -15,6 +15,7 @@ import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyIndexer;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.threads.SharedExecutor;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,6 +26,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +42,7 @@ import org.jboss.logging.Logger;
 public class PolicyRemoval {
 
     private static final Logger LOG = Logger.getLogger(PolicyRemoval.class);
-    private static final int THREADS = 8;
+    private static final int THREADS = 16;
 
     private final PolicyWatch watch;
     private final WorkloadPublisher publisher;
@@ -48,6 +51,7 @@ public class PolicyRemoval {
     private final PolicySettings settings;
     private final Clock clock;
     private ScheduledThreadPoolExecutor executor;
+    private SharedExecutor workers;
 
     public PolicyRemoval(
             PolicyWatch watch,
@@ -75,7 +79,8 @@ public class PolicyRemoval {
     /** To be called before {@link PolicyWatch#start}; does nothing the second time. */
     synchronized void listen() {
         if (executor == null) {
-            executor = new ScheduledThreadPoolExecutor(THREADS, new DaemonThreads("withdrawals"));
+            workers = new SharedExecutor("withdrawals", THREADS);
+            executor = new ScheduledThreadPoolExecutor(1, new DaemonThreads("withdrawal-timer"));
             executor.setKeepAliveTime(1, TimeUnit.MINUTES);
             executor.allowCoreThreadTimeOut(true);
             watch.onPolicy(this::changed);
@@ -90,12 +95,15 @@ public class PolicyRemoval {
     /** Stops; what is not done by then is found by {@link #lookBack}. */
     void stop() {
         ScheduledThreadPoolExecutor running;
+        ExecutorService working;
         synchronized (this) {
             running = executor;
+            working = workers == null ? null : workers.pool();
             executor = null;
         }
         // Outside the lock, which the tasks need to schedule their retries.
         BackgroundTasks.end(running);
+        BackgroundTasks.end(working);
     }
 
     private void changed(HasMetadata object, boolean gone) {
@@ -103,7 +111,7 @@ public class PolicyRemoval {
             workloads(object).forEach(workload -> begin(object, workload));
         }
         if (!gone && hasFinalizer(object)) {
-            schedule(() -> release(object), Duration.ZERO);
+            schedule(object.getMetadata().getNamespace(), () -> release(object), Duration.ZERO);
         }
     }
 
@@ -117,7 +125,7 @@ public class PolicyRemoval {
 
     private void release(HasMetadata object) {
         if (!watch.isComplete()) {
-            schedule(() -> release(object), settings.retryFirst());
+            schedule(object.getMetadata().getNamespace(), () -> release(object), settings.retryFirst());
             return;
         }
         if (object.isMarkedForDeletion()) {
@@ -129,12 +137,13 @@ public class PolicyRemoval {
 
     private void begin(HasMetadata object, Workload workload) {
         Withdrawal withdrawal = new Withdrawal(object, workload, clock.instant());
-        schedule(() -> tryTo(withdrawal), Duration.ZERO);
+        schedule(workload.namespace(), () -> tryTo(withdrawal), Duration.ZERO);
     }
 
-    private synchronized void schedule(Runnable task, Duration after) {
+    private synchronized void schedule(String namespace, Runnable task, Duration after) {
         if (executor != null) {
-            Future<?> unused = executor.schedule(task, after.toMillis(), TimeUnit.MILLISECONDS);
+            Executor share = workers.of(namespace);
+            Future<?> unused = executor.schedule(() -> share.execute(task), after.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -151,7 +160,7 @@ public class PolicyRemoval {
                     PublishedNames.text(withdrawal.workload()));
         }
         if (!done) {
-            schedule(() -> tryTo(withdrawal), isOverdue(withdrawal) ? settings.retryMax() : settings.retryFirst());
+            schedule(withdrawal.workload().namespace(), () -> tryTo(withdrawal), isOverdue(withdrawal) ? settings.retryMax() : settings.retryFirst());
         }
     }
 

@@ -15,6 +15,7 @@ import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Brief;
+import io.redtier.operator.threads.SharedExecutor;
 import io.redtier.operator.usage.Advisor;
 import io.redtier.operator.usage.ClusterSampler;
 import io.redtier.operator.usage.ClusterUsage;
@@ -36,9 +37,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -111,18 +110,11 @@ public class UsageMonitor {
         if (run != null) {
             eviction.stop(end);
             end.accept(run.scheduler);
-            end.accept(run.workers);
-            end.accept(run.externalWorkers);
+            end.accept(run.workers.pool());
+            end.accept(run.externalWorkers.pool());
             run.close();
             run = null;
         }
-    }
-
-    private static ExecutorService pool(String name) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                WORKERS, WORKERS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     /** The progress of one Redis. */
@@ -143,10 +135,10 @@ public class UsageMonitor {
     private final class Run {
         private final ScheduledExecutorService scheduler =
                 Executors.newSingleThreadScheduledExecutor(new DaemonThreads("usage"));
-        private final ExecutorService workers = pool("usage-sampler");
+        private final SharedExecutor workers = new SharedExecutor("usage-sampler", WORKERS);
 
         /** Any tenant can name slow servers. They must not delay the budgets of RedisClusters. */
-        private final ExecutorService externalWorkers = pool("usage-sampler-external");
+        private final SharedExecutor externalWorkers = new SharedExecutor("usage-sampler-external", WORKERS);
 
         private final Map<String, Progress> byUid = new HashMap<>();
         private Map<ClusterId, Set<KeyClaim>> granted = Map.of();
@@ -211,7 +203,7 @@ public class UsageMonitor {
                 KeyOwners owners =
                         PolicyOwners.on(redis.id(), redis.policies(), granted.getOrDefault(redis.id(), Set.of()));
                 // In a worker, because finding the endpoint may call the API server.
-                progress.round = CompletableFuture.supplyAsync(() -> endpoints.find(List.of(redis.id())), workers)
+                progress.round = CompletableFuture.supplyAsync(() -> endpoints.find(List.of(redis.id())), workers.of(redis.id().namespace()))
                         .thenCompose(known -> sample(redis, known, progress.sampler, owners));
             }
         }
@@ -233,7 +225,7 @@ public class UsageMonitor {
                             SampledRedis.primaries(endpoint),
                             owners,
                             redis.keysPerSecond(),
-                            endpoint.external() ? externalWorkers : workers)
+                            (endpoint.external() ? externalWorkers : workers).of(redis.id().namespace()))
                     .thenApply(usage -> complete ? usage : usage.asIncomplete());
         }
 
