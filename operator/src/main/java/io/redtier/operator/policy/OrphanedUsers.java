@@ -13,6 +13,7 @@ import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
+import io.redtier.operator.threads.SharedExecutor;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.Workload;
@@ -22,10 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -39,6 +43,7 @@ public class OrphanedUsers {
 
     private static final Logger LOG = Logger.getLogger(OrphanedUsers.class);
     private static final Duration MOST_BETWEEN = Duration.ofSeconds(5);
+    private static final int THREADS = 8;
 
     private final PolicyWatch watch;
     private final WorkloadPublisher publisher;
@@ -48,6 +53,7 @@ public class OrphanedUsers {
     private final PolicySettings settings;
     private final Clock clock;
     private ScheduledExecutorService executor;
+    private SharedExecutor workers;
 
     public OrphanedUsers(
             PolicyWatch watch,
@@ -70,27 +76,50 @@ public class OrphanedUsers {
     synchronized void start() {
         if (executor == null) {
             executor = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("leaving-users"));
+            SharedExecutor started = new SharedExecutor("orphaned-users", THREADS);
+            workers = started;
+            Set<String> inProgress = ConcurrentHashMap.newKeySet();
             long between =
                     Math.min(MOST_BETWEEN.toMillis(), settings.verifyEvery().toMillis());
             Future<?> unused =
-                    executor.scheduleWithFixedDelay(this::removeUnneeded, between, between, TimeUnit.MILLISECONDS);
+                    executor.scheduleWithFixedDelay(() -> dispatch(started, inProgress), between, between, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Stops looking. */
     synchronized void stop() {
         BackgroundTasks.end(executor);
+        BackgroundTasks.end(workers == null ? null : workers.pool());
         executor = null;
     }
 
     /** Nothing may escape: the executor would not look again. */
-    private void removeUnneeded() {
+    private void dispatch(SharedExecutor threads, Set<String> inProgress) {
         try {
-            watch.userSecrets().orphaned().forEach(this::tryToLook);
-            watch.userSecrets().leftBindings().forEach(this::tryToTrim);
+            Stream.concat(watch.userSecrets().orphaned().map(OrphanedUser::workload), watch.userSecrets().leftBindings())
+                    .map(Workload::namespace)
+                    .distinct()
+                    .filter(inProgress::add)
+                    .forEach(namespace -> threads.of(namespace).execute(() -> {
+                        try {
+                            checkNamespace(namespace);
+                        } finally {
+                            inProgress.remove(namespace);
+                        }
+                    }));
         } catch (RuntimeException e) {
             LOG.warn("Cannot list the Redis users that workloads no longer need; will retry", e);
         }
+    }
+
+    /** Each namespace has its own task, so that its slow Redis delays no revocation in another namespace. */
+    private void checkNamespace(String namespace) {
+        watch.userSecrets().orphaned()
+                .filter(user -> user.workload().namespace().equals(namespace))
+                .forEach(this::tryToLook);
+        watch.userSecrets().leftBindings()
+                .filter(workload -> workload.namespace().equals(namespace))
+                .forEach(this::tryToTrim);
     }
 
     private void tryToLook(OrphanedUser user) {
