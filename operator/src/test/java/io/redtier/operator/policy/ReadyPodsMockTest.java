@@ -69,6 +69,43 @@ class ReadyPodsMockTest {
         world.assertRightsSuffice();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Deployment, apps", "CronJob, batch"})
+    void aReadyPodWithoutItsSidecarPreventsEnforced(String kind, String group) {
+        String namespace = "missed-" + group;
+        world.objects().shop(namespace);
+        world.client().resource("""
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata: {namespace: %s, name: catalog}
+                spec:
+                  schedule: "0 6 * * *"
+                  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: none}]}}}}
+                """.formatted(namespace)).create();
+        world.client().resource("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {namespace: %s, name: missed, labels: {app: x, job-name: catalog-29000000, redtier.io/inject: "true"}}
+                spec: {containers: [{name: app, image: none}]}
+                """.formatted(namespace)).create();
+        becomeReady(namespace, "missed", 0);
+        world.objects().apply(CachePolicy.class, """
+                metadata: {namespace: %s, name: catalog}
+                spec:
+                  clusterRef: {name: redis}
+                  targetRefs: [{kind: %s, name: catalog, group: %s}]
+                  keyPrefix: "%s:"
+                  caches: {products: {ttl: 1h}}
+                """.formatted(namespace, kind, group, namespace));
+        if (kind.equals("Deployment")) {
+            world.condition(namespace, "catalog", "Enforced", "NotReported");
+            report(new Workload(namespace, kind, "catalog"), "missed");
+            becomeReady(namespace, "missed", 1);
+        }
+
+        assertThat(world.condition(namespace, "catalog", "Enforced", "NotYetLoaded")).contains("no sidecar in missed");
+    }
+
     private static void report(Workload workload, String pod) {
         try (Jedis redis = world.redis().connect()) {
             PolicyDocument document = PolicyDocuments.read(

@@ -93,9 +93,22 @@ record InstanceReportCache(
         if (settled) {
             return this;
         }
+        return with(reports.isEmpty() ? silent.withoutReports() : silentAmong(workload, pods.get()), version);
+    }
+
+    /** Does the same for a CronJob, which counts as enforced without any report unless a pod lacks its sidecar. */
+    InstanceReportCache comparedWithRuns(String cronJob, String version, List<Host> pods) {
+        List<Host> relevant = pods.stream().filter(pod -> !reports.isEmpty() || pod.lacksSidecar()).toList();
+        return with(relevant.isEmpty() ? silent.withoutReports() : silentAmong(cronJob, relevant), version);
+    }
+
+    private SilentPods silentAmong(String workload, List<Host> pods) {
         Map<String, String> names = new TreeMap<>();
         reports.forEach((id, report) -> names.put(id, report.instance()));
-        SilentPods next = reports.isEmpty() ? silent.withoutReports() : silent.after(workload, pods.get(), names, at);
+        return silent.after(workload, pods, names, at);
+    }
+
+    private InstanceReportCache with(SilentPods next, String version) {
         return new InstanceReportCache(revision, since, reports, complete, next, version, at);
     }
 
@@ -107,8 +120,9 @@ record InstanceReportCache(
     Instances instances() {
         return new Instances(
                 List.copyOf(reports.values()),
-                silent.awaited().stream().map(Host::name).toList(),
-                silent.ignored().stream().map(Host::name).toList());
+                silent.awaited().stream().filter(pod -> !pod.lacksSidecar()).map(Host::name).toList(),
+                silent.ignored().stream().map(Host::name).toList(),
+                silent.awaited().stream().filter(Host::lacksSidecar).map(Host::name).toList());
     }
 
     /** Returns whether the status may wait for the reports of a new document. A silent pod is shown immediately. */

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.instances;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PolicySettings;
@@ -79,8 +80,11 @@ public class InstanceReports {
             String podsVersion = pods.version(result.workload());
             if (last.mayOverlookPod(podsVersion)
                     || !last.next(document, now, settings.verifyEvery()).isAfter(now)) {
-                last = ask(result, document, last)
-                        .compared(last, result.workload().name(), podsVersion, () -> pods.hosts(result.workload()));
+                Workload workload = result.workload();
+                InstanceReportCache answered = ask(result, document, last);
+                last = workload.kind().equals(InjectedPod.CRON_JOB)
+                        ? answered.comparedWithRuns(workload.name(), podsVersion, pods.hosts(workload))
+                        : answered.compared(last, workload.name(), podsVersion, () -> pods.hosts(workload));
                 now = clock.instant();
                 known.set(last);
             }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which ready pods without a report the condition {@code Enforced} waits for. A report outlives a killed pod by 30 s,
@@ -35,7 +36,7 @@ record SilentPods(
     private static final String POD_SUFFIX = "(-[bcdfghj-np-tvwxz24-9]+)?-[bcdfghj-np-tvwxz24-9]{5}";
 
     /** A pod that cannot be identified. It may have reported before, so it is awaited without a limit. */
-    private static final Host UNNAMED = new Host("a pod", "", true, false);
+    private static final Host UNNAMED = new Host("a pod", "", true, false, false);
 
     /**
      * Returns the state after an observation.
@@ -65,11 +66,15 @@ record SilentPods(
                 .filter(uid -> reporting.contains(uid) || reported.contains(uid))
                 .collect(Collectors.toSet());
 
-        List<Host> silent = silent(pods, reporting, customNames);
+        // No report replaces a missing sidecar, not even one from the library in the same pod.
+        List<Host> lacking = pods.stream().filter(pod -> pod.ready() && pod.lacksSidecar()).toList();
+        List<Host> silent = Stream.concat(lacking.stream(), silent(without(pods, lacking), reporting, customNames).stream())
+                .sorted(Comparator.comparing(Host::name))
+                .toList();
         List<Host> pending = without(silent, ignored);
         boolean overdue = pending.equals(awaited) && !now.isBefore(since.plus(FIRST_REPORT));
         List<Host> remaining = pending.stream()
-                .filter(pod -> !overdue || known.contains(pod.uid()) || pod.sidecar() || pod.equals(UNNAMED))
+                .filter(pod -> !overdue || known.contains(pod.uid()) || pod.sidecar() || pod.lacksSidecar() || pod.equals(UNNAMED))
                 .toList();
         return new SilentPods(
                 remaining, without(silent, remaining), nextOwners, known, pending.equals(awaited) ? since : now);
@@ -84,7 +89,6 @@ record SilentPods(
     private static List<Host> silent(List<Host> pods, Set<String> reporting, List<String> customNames) {
         List<Host> unmatched = pods.stream()
                 .filter(pod -> pod.ready() && !reporting.contains(pod.uid()))
-                .sorted(Comparator.comparing(Host::name))
                 .toList();
         int covered = reporting.isEmpty()
                 ? customNames.size()

@@ -120,8 +120,9 @@ public record PublishResult(
      * @param silent the ready pods that say nothing although others of the workload do, sorted: they are cut off from Redis, or
      *     have no Redtier
      * @param ignored the ready pods that have never reported and are not awaited, sorted
+     * @param withoutSidecar the ready pods that asked for a sidecar and have none, sorted
      */
-    public record Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored) {
+    public record Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar) {
 
         /** Nobody has said anything: an application without Redtier, as far as is known. */
         static final Instances UNKNOWN = new Instances(List.of(), List.of());
@@ -130,6 +131,11 @@ public record PublishResult(
             reports = List.copyOf(reports);
             silent = List.copyOf(silent);
             ignored = List.copyOf(ignored);
+            withoutSidecar = List.copyOf(withoutSidecar);
+        }
+
+        public Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored) {
+            this(reports, silent, ignored, List.of());
         }
 
         public Instances(List<InstanceReport> reports, List<String> silent) {

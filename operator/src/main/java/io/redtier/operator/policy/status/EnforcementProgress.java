@@ -43,8 +43,13 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
             words.add("no report from " + String.join(", ", firstOf(silent))
                     + " (no policy document yet, no access to Redis, or not using Redtier)");
         }
+        List<String> withoutSidecar = instances.withoutSidecar();
+        if (!withoutSidecar.isEmpty()) {
+            words.add("no sidecar in " + String.join(", ", firstOf(withoutSidecar))
+                    + " (fix any cause in the NotIntercepted condition, then recreate the pod)");
+        }
         int reporting = instances.reports().size();
-        return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size(), List.copyOf(words));
+        return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size() + withoutSidecar.size(), List.copyOf(words));
     }
 
     static List<String> firstOf(List<String> all) {

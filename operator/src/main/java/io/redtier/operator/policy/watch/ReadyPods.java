@@ -6,10 +6,12 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redtier.compiler.injection.InjectedPod;
+import io.redtier.compiler.injection.InjectionRules;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,8 +24,9 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
      * A pod, under the name by which its instances report.
      *
      * @param sidecar whether it has an injected sidecar
+     * @param lacksSidecar whether its label asks for a sidecar that it does not have
      */
-    public record Host(String name, String uid, boolean ready, boolean sidecar) {}
+    public record Host(String name, String uid, boolean ready, boolean sidecar, boolean lacksSidecar) {}
 
     /** Returns a value that changes when a pod of the workload becomes ready. Does not call the API server. */
     public String version(Workload workload) {
@@ -36,8 +39,13 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         || !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
                 .map(pod ->
-                        new Host(hostName(pod), pod.getMetadata().getUid(), isReady(pod), InjectedPod.hasSidecar(pod)))
+                        new Host(hostName(pod), pod.getMetadata().getUid(), isReady(pod), InjectedPod.hasSidecar(pod), lacksSidecar(pod)))
                 .toList();
+    }
+
+    private static boolean lacksSidecar(Pod pod) {
+        return InjectionRules.asksForSidecar(pod.getMetadata().getLabels().get(InjectedPod.LABEL))
+                && !InjectedPod.hasSidecar(pod);
     }
 
     static boolean isReady(Pod pod) {
@@ -66,8 +74,14 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
                 .list()
                 .getItems()
                 .stream()
-                .filter(pod -> InjectedPod.workloadOf(pod).equals(Optional.of(workload)))
+                .filter(pod -> InjectedPod.workloadOf(pod).equals(Optional.of(workload)) || missedWebhook(pod, workload))
                 .toList();
+    }
+
+    /** Such a pod has no mark, but Kubernetes names a scheduled Job after its CronJob and the minute of the run. */
+    private static boolean missedWebhook(Pod pod, Workload cronJob) {
+        return lacksSidecar(pod)
+                && pod.getMetadata().getLabels().get("job-name").matches(Pattern.quote(cronJob.name()) + "-\\d{8}");
     }
 
     /** Lists the scheduled pods of a workload by host name, which is the default name of their instances. */

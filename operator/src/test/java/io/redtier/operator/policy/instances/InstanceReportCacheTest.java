@@ -19,7 +19,7 @@ class InstanceReportCacheTest {
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration VERIFY = Duration.ofSeconds(30);
-    private static final Host A = new Host("a", "a", true, false);
+    private static final Host A = new Host("a", "a", true, false, false);
     private static final ClusterId ONE = new ClusterId("shop", "one");
     private static final ClusterId OTHER = new ClusterId("shop", "other");
     private static final PolicyDocument DOCUMENT = PolicyDocument.of(
@@ -56,7 +56,7 @@ class InstanceReportCacheTest {
     @Test
     void aSilentPodIsShownImmediatelyAndAskedForSoon() {
         InstanceReportCache missing =
-                settled.compared(settled, "catalog", "2", () -> List.of(A, new Host("b", "b", true, false)));
+                settled.compared(settled, "catalog", "2", () -> List.of(A, new Host("b", "b", true, false, false)));
 
         assertThat(missing.instances().silent()).containsExactly("b");
         assertThat(missing.isFresh(NOW)).isFalse();

@@ -14,7 +14,7 @@ class SilentPodsTest {
     private SilentPods state = SilentPods.NONE;
 
     private static List<Host> ready(String... names) {
-        return Stream.of(names).map(name -> new Host(name, name, true, false)).toList();
+        return Stream.of(names).map(name -> new Host(name, name, true, false, false)).toList();
     }
 
     private List<String> awaitedAt(int second, List<Host> pods, String... reporting) {
@@ -29,7 +29,7 @@ class SilentPodsTest {
     @Test
     void aPodThatIsNotReadyIsNotAwaitedAndReportsForNoOther() {
         List<Host> pods = List.of(
-                new Host("a", "a", false, false), new Host("b", "b", true, false), new Host("c", "c", false, true));
+                new Host("a", "a", false, false, false), new Host("b", "b", true, false, false), new Host("c", "c", false, true, false));
 
         assertThat(awaitedAt(0, pods, "a")).containsExactly("b");
     }
@@ -63,13 +63,13 @@ class SilentPodsTest {
 
     @Test
     void aPodInheritsNothingFromAnEarlierPodOfItsName() {
-        Host other = new Host("a", "a", true, false);
-        List<Host> second = List.of(other, new Host("b", "second", true, false));
+        Host other = new Host("a", "a", true, false, false);
+        List<Host> second = List.of(other, new Host("b", "second", true, false, false));
         awaitedAt(0, ready("a", "b"), "a", "b");
 
         assertThat(awaitedAt(10, second, "a", "b")).as("the earlier report").containsExactly("b");
         assertThat(awaitedAt(130, second, "a")).isEmpty();
-        assertThat(awaitedAt(140, List.of(other, new Host("b", "third", true, false)), "a"))
+        assertThat(awaitedAt(140, List.of(other, new Host("b", "third", true, false, false)), "a"))
                 .containsExactly("b");
     }
 
@@ -90,7 +90,7 @@ class SilentPodsTest {
     @Test
     void aPodThatHasReportedOrHasASidecarIsAwaitedWithoutALimit() {
         List<Host> pods = List.of(
-                new Host("a", "a", true, false), new Host("b", "b", true, false), new Host("c", "c", true, true));
+                new Host("a", "a", true, false, false), new Host("b", "b", true, false, false), new Host("c", "c", true, true, false));
         awaitedAt(0, pods, "a", "b");
         state = state.withoutReports();
         awaitedAt(60, pods, "a");
@@ -108,5 +108,16 @@ class SilentPodsTest {
     @Test
     void twoInstancesOfOnePodDoNotCountForAnother() {
         assertThat(awaitedAt(0, ready("a", "b"), "a", "a")).containsExactly("b");
+    }
+
+    @Test
+    void aReadyPodThatLacksItsSidecarIsAwaitedWhateverIsReported() {
+        List<Host> pods = List.of(
+                new Host("a", "a", true, true, false), new Host("b", "b", true, false, true), new Host("c", "c", false, false, true));
+        awaitedAt(0, pods, "a");
+
+        assertThat(awaitedAt(3600, pods, "a")).containsExactly("b");
+        assertThat(awaitedAt(3601, pods, "a", "custom")).containsExactly("b");
+        assertThat(awaitedAt(3602, pods, "a", "b")).containsExactly("b");
     }
 }
