@@ -10,9 +10,9 @@
 {{- end }}
 
 {{/* For the initContainers of the pod. Takes the `port` on which the app listens, and if need be: `portName`, which the
-     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`.
+     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`; `waitForPolicy`.
      For the local API, see docs/local-api.md: `api`; `jobQueues`, a list, which needs `jobToken` and `quietToken`;
-     `jobPort`; `jobPathPrefix`. With `api` or `jobQueues`, `port` may be left out. */}}
+     `jobPort`; `jobPathPrefix`; the pod's `terminationGracePeriodSeconds`. With `api` or `jobQueues`, `port` may be left out. */}}
 {{- define "redtier-sidecar.container" -}}
 {{- $api := or .api .jobQueues -}}
 {{- $proxy := or .port (not $api) -}}
@@ -40,6 +40,9 @@
     - {name: REDTIER_JOB_PATH_PREFIX, value: {{ . | quote }}}
     {{- end }}
     - {name: REDTIER_JOB_TOKEN, value: {{ required "redtier-sidecar.container: jobToken is missing; set it to a random string of at least 16 characters" .jobToken | quote }}}
+    {{- with .terminationGracePeriodSeconds }}
+    - {name: REDTIER_GRACE_PERIOD, value: "{{ min . 99999 }}s"}
+    {{- end }}
     {{- end }}
     {{- with .env }}
     {{- toYaml . | nindent 4 }}
@@ -54,7 +57,7 @@
     preStop: {httpGet: {path: "/health/quiet?longest=0s&exit=true", port: 15901, httpHeaders: [{name: Authorization, value: {{ required "redtier-sidecar.container: quietToken is missing, so other pods could stop the delivery of jobs; set it to a random string" .quietToken | printf "Bearer %s" | quote }}}]}}
   {{- end }}
   startupProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 60}
-  readinessProbe: {httpGet: {path: /health/ready, port: 15901}, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 1}
+  readinessProbe: {httpGet: {path: "/health/ready{{ if .waitForPolicy }}?policy=true{{ end }}", port: 15901}, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 1}
   livenessProbe: {httpGet: {path: /health/live, port: 15901}, periodSeconds: 10, timeoutSeconds: 3, failureThreshold: 6}
   resources: {{ .resources | default (dict "requests" (dict "cpu" "50m" "memory" "96Mi") "limits" (dict "memory" "192Mi")) | toJson }}
   securityContext:

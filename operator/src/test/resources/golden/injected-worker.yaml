@@ -45,6 +45,8 @@ spec:
       value: "8081"
     - name: "REDTIER_JOB_TOKEN"
       value: "da4bd4bf5f4375afc3001e7d5eb85e2a"
+    - name: "REDTIER_GRACE_PERIOD"
+      value: "30s"
     image: "docker.io/redtier/sidecar:1.3.0-SNAPSHOT"
     lifecycle:
       preStop:

@@ -52,7 +52,11 @@ final class LocalApi implements Management.Work {
     }
 
     @Override
-    public void podTerminates() {
+    public void exitAnnounced() {
+        deliveries.exitAnnounced();
+    }
+
+    void podTerminates() {
         deliveries.podTerminates();
     }
 

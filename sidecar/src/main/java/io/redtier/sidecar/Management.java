@@ -32,6 +32,7 @@ final class Management implements Handler<HttpServerRequest> {
     private final BooleanSupplier ending;
     private final String quietToken;
     private Work work = Work.NONE;
+    private boolean hadDocument;
 
     /** Work of the app that does not arrive through the proxy, and that {@code /health/quiet} also drains. */
     interface Work {
@@ -39,7 +40,7 @@ final class Management implements Handler<HttpServerRequest> {
 
         default void appStops(Duration atMost) {}
 
-        default void podTerminates() {}
+        default void exitAnnounced() {}
 
         default boolean isIdle() {
             return true;
@@ -71,7 +72,7 @@ final class Management implements Handler<HttpServerRequest> {
     public void handle(HttpServerRequest request) {
         switch (request.path()) {
             case "/health/live" -> answer(request, 200, state());
-            case "/health/ready" -> answer(request, isReady() ? 200 : 503, state());
+            case "/health/ready" -> answer(request, isReady() && !awaitsDocument(request) ? 200 : 503, state());
             case "/health/quiet" -> awaitQuiet(request);
             case "/metrics" ->
                 request.response()
@@ -83,6 +84,12 @@ final class Management implements Handler<HttpServerRequest> {
                         404,
                         new JsonObject().put("paths", "/health/live, /health/ready, /health/quiet, /metrics"));
         }
+    }
+
+    /** Only the first document is awaited, so that deleting the last policy does not make all pods unready. */
+    private boolean awaitsDocument(HttpServerRequest request) {
+        hadDocument |= redtier.document().isPresent();
+        return !hadDocument && "true".equals(request.getParam("policy"));
     }
 
     private boolean isReady() {
@@ -128,7 +135,7 @@ final class Management implements Handler<HttpServerRequest> {
         long most = Math.min(longest.toNanos(), A_MINUTE.toNanos());
         inFlightRequests.drainConnections(Duration.ofNanos(most).plus(A_MINUTE));
         if ("true".equals(request.getParam("exit"))) {
-            work.podTerminates();
+            work.exitAnnounced();
         } else {
             work.appStops(Duration.ofNanos(most).plus(A_MINUTE));
         }

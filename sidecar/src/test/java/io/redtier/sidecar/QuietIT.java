@@ -2,16 +2,21 @@ package io.redtier.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.SidecarConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Access to {@code /health/quiet}, which drains connections. */
 @Timeout(180)
@@ -73,6 +78,23 @@ class QuietIT {
     void quietNeedsNoTokenIfThereIsNone() throws IOException {
         start("");
         assertThat(ask(OTHER_POD, sidecar.managementPort(), QUIET, "")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void readinessWaitsForTheFirstDocumentOnlyIfTheProbeAsks(@TempDir Path directory) throws IOException {
+        sidecar = new Sidecar(
+                SidecarConfig.from(Map.of("REDTIER_API_PORT", "0", "REDTIER_LISTEN_HOST", ITSELF, "REDTIER_MANAGEMENT_PORT", "0", "REDTIER_DRAIN", "0s")),
+                Redtier.builder().policyDirectory(directory));
+        sidecar.start();
+        int port = sidecar.managementPort();
+        assertThat(ask(ITSELF, port, "/health/ready", "")).startsWith("HTTP/1.1 200");
+        assertThat(ask(ITSELF, port, "/health/ready?policy=true", "")).startsWith("HTTP/1.1 503");
+
+        Files.writeString(directory.resolve("policies.json"), """
+                {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "app"}}
+                """);
+
+        ApiWorld.patiently().until(() -> ask(ITSELF, port, "/health/ready?policy=true", "").startsWith("HTTP/1.1 200"));
     }
 
     /** The head of the answer. */

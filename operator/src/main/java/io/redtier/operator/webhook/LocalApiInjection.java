@@ -38,6 +38,7 @@ final class LocalApiInjection {
         }
         String token = jobToken(podSecret);
         set(sidecar, JOB_TOKEN, token);
+        set(sidecar, "REDTIER_GRACE_PERIOD", SidecarContainer.gracePeriod(pod));
         for (Container app : apps) {
             set(app, JOB_TOKEN, token);
             SidecarContainer.letJobsFinish(app, pod.getSpec().getTerminationGracePeriodSeconds());

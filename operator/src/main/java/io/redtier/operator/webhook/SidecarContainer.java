@@ -67,7 +67,7 @@ final class SidecarContainer {
                                 : List.of(PodParts.port(redirection.port().getName(), SidecarNames.PROXY_PORT)))
                 .addToPorts(PodParts.port(METRICS, SidecarNames.MANAGEMENT_PORT))
                 .withStartupProbe(probe("/health/live", 1, 60))
-                .withReadinessProbe(probe("/health/ready", 5, 1))
+                .withReadinessProbe(probe(annotations.waitForPolicy() ? "/health/ready?policy=true" : "/health/ready", 5, 1))
                 .withLivenessProbe(probe("/health/live", 10, 6))
                 .editResources()
                 .addToLimits(cpuLimit(redirection.container(), settings))
@@ -148,6 +148,12 @@ final class SidecarContainer {
     static void letJobsFinish(Container app, Long grace) {
         long seconds = Math.max(0, Objects.requireNonNullElse(grace, DEFAULT_GRACE_SECONDS) - EXIT_SECONDS);
         addPreStop(app, grace, "&jobs=" + Math.min(seconds, MAX_SECONDS) + "s");
+    }
+
+    /** Returns the pod's termination grace period as a duration that the sidecar accepts. */
+    static String gracePeriod(Pod pod) {
+        long seconds = Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), DEFAULT_GRACE_SECONDS);
+        return seconds <= MAX_SECONDS ? Math.max(0, seconds) + "s" : Math.min(seconds / 3600 + 1, MAX_SECONDS) + "h";
     }
 
     private static void addPreStop(Container app, Long grace, String parameters) {

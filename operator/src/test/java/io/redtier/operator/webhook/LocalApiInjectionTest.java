@@ -70,6 +70,15 @@ class LocalApiInjectionTest {
                 .containsExactly(true, null, null, List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, /health/ready?policy=true, 0", "false, /health/ready, 0", "always, /health/ready, 1"})
+    void anAnnotationMakesReadinessWaitForThePolicy(String value, String path, int warnings) {
+        Injection injection = inject("redtier.io/wait-for-policy: '" + value + "'", WEB);
+
+        assertThat(sidecar(injection.pod()).getReadinessProbe().getHttpGet().getPath()).isEqualTo(path);
+        assertThat(injection.warnings()).hasSize(warnings);
+    }
+
     @Test
     void eachPodHasItsOwnJobToken() {
         Pod one = Injection.of(pod(JOBS, WORKER), "shop", NamespaceLimits.NONE, SETTINGS, "one")

@@ -13,12 +13,14 @@ import java.util.Set;
  *
  * @param trustedProxies networks; null if nothing is said about them
  * @param appProtocol what the app speaks; null if nothing is said about it that can be used
+ * @param waitForPolicy whether the sidecar is unready until it has a policy document
  * @param mistakes what is left out, and what to write instead
  */
-public record SidecarAnnotations(List<String> trustedProxies, String appProtocol, List<String> mistakes) {
+public record SidecarAnnotations(List<String> trustedProxies, String appProtocol, boolean waitForPolicy, List<String> mistakes) {
 
     private static final String TRUSTED_PROXIES = "redtier.io/trusted-proxies";
     static final String APP_PROTOCOL = "redtier.io/app-protocol";
+    private static final String WAIT_FOR_POLICY = "redtier.io/wait-for-policy";
     private static final Set<String> PROTOCOLS = Set.of("Http1", "H2c");
 
     public static SidecarAnnotations of(Pod pod) {
@@ -34,8 +36,12 @@ public record SidecarAnnotations(List<String> trustedProxies, String appProtocol
                     + "\" is not a supported protocol; use Http1 or H2c");
             protocol = null;
         }
+        String wait = Objects.requireNonNullElse(annotations.get(WAIT_FOR_POLICY), "false");
+        if (!wait.equals("true") && !wait.equals("false")) {
+            mistakes.add("annotation " + WAIT_FOR_POLICY + ": \"" + wait + "\" is ignored; use \"true\" or \"false\"");
+        }
         mistakes.addAll(LocalApiAnnotations.of(pod).mistakes());
-        return new SidecarAnnotations(said == null ? null : proxies.networks(), protocol, List.copyOf(mistakes));
+        return new SidecarAnnotations(said == null ? null : proxies.networks(), protocol, wait.equals("true"), List.copyOf(mistakes));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.config;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * @param jobPort       where the app receives jobs; {@code REDTIER_JOB_PORT}, default {@code REDTIER_APP_PORT}
  * @param jobPathPrefix comes before the path of deliveries; {@code REDTIER_JOB_PATH_PREFIX}, default none
  * @param jobToken      the secret that each delivery carries; {@code REDTIER_JOB_TOKEN}
+ * @param gracePeriod   the pod's termination grace period; {@code REDTIER_GRACE_PERIOD}, default 1h
  */
 public record ApiConfig(
         String host,
@@ -22,7 +24,8 @@ public record ApiConfig(
         List<String> jobQueues,
         int jobPort,
         String jobPathPrefix,
-        String jobToken) {
+        String jobToken,
+        Duration gracePeriod) {
     static final String PORT = "REDTIER_API_PORT";
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -47,7 +50,7 @@ public record ApiConfig(
         String token = read.text("REDTIER_API_TOKEN", "");
         checkAccess(host, token, read.problems());
         if (queues.isEmpty()) {
-            return new ApiConfig(host, read.port(PORT, "", 0), token, queues, 0, "", "");
+            return new ApiConfig(host, read.port(PORT, "", 0), token, queues, 0, "", "", Duration.ZERO);
         }
         ApiConfig config = new ApiConfig(
                 host,
@@ -56,7 +59,8 @@ public record ApiConfig(
                 queues,
                 read.port("REDTIER_JOB_PORT", read.text("REDTIER_APP_PORT", ""), 1),
                 read.text("REDTIER_JOB_PATH_PREFIX", ""),
-                read.text("REDTIER_JOB_TOKEN", ""));
+                read.text("REDTIER_JOB_TOKEN", ""),
+                read.duration("REDTIER_GRACE_PERIOD", "1h"));
         config.checkJobs(read.problems());
         return config;
     }

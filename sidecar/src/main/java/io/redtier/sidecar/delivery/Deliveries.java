@@ -19,12 +19,13 @@ public final class Deliveries {
     /** Payloads get a twelfth of the heap. Each is in memory twice, and briefly four times. */
     private static final int PAYLOADS_SHARE = 12;
 
-    private final AppState app = new AppState(System::nanoTime);
+    private final AppState app;
     private final Map<String, QueueWorker> workers = new HashMap<>();
 
     /** @param appHost the address on which the app listens */
     public Deliveries(
             Vertx vertx, Redtier redtier, String appHost, ApiConfig config, MemoryBudget memory, boolean hasProxy) {
+        this.app = new AppState(System::nanoTime, config.gracePeriod());
         AppEndpoint endpoint = new AppEndpoint(
                 new AppClient(vertx, appHost, config),
                 app,
@@ -48,13 +49,25 @@ public final class Deliveries {
     /** Takes no jobs until the app has restarted, or this time has passed. */
     public void appStops(Duration atMost) {
         app.noteStopping(atMost);
-        workers.values().forEach(QueueWorker::pause);
+        pauseIfStopping();
+    }
+
+    /** Takes no jobs until the pod's grace period has passed. */
+    public void exitAnnounced() {
+        app.noteExitAnnounced();
+        pauseIfStopping();
     }
 
     /** Takes no more jobs. */
     public void podTerminates() {
         app.noteExiting();
-        workers.values().forEach(QueueWorker::pause);
+        pauseIfStopping();
+    }
+
+    private void pauseIfStopping() {
+        if (app.isStopping()) {
+            workers.values().forEach(QueueWorker::pause);
+        }
     }
 
     /** Returns whether no job is running. */

@@ -7,7 +7,6 @@ import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.queue.StreamWorkers;
 import io.redtier.sidecar.config.ApiConfig;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -69,15 +68,14 @@ final class QueueWorker {
 
     private void run() {
         try {
-            while (awaitApp()) {
+            while (true) {
+                awaitApp();
                 open = true;
                 workers.wake();
                 awaitPause();
                 open = false;
                 Thread.sleep(AFTER_PAUSE.toMillis());
             }
-            // Running jobs may finish until the sidecar exits.
-            new CountDownLatch(1).await();
         } catch (InterruptedException exiting) {
             if (workers != null) {
                 workers.stop(Duration.ZERO);
@@ -85,19 +83,15 @@ final class QueueWorker {
         }
     }
 
-    /** Returns false when the pod terminates. */
-    private boolean awaitApp() throws InterruptedException {
+    private void awaitApp() throws InterruptedException {
         long warnAt = System.nanoTime() + WARN_AFTER.toNanos();
         boolean warned = false;
         while (true) {
             // First, so that a pause from now on is not lost.
             pauses.drainPermits();
-            if (app.isExiting()) {
-                return false;
-            }
-            String blocker = blocker();
+            String blocker = app.isExiting() && app.isStopping() ? "a preStop hook has announced that the pod terminates" : blocker();
             if (blocker == null) {
-                return true;
+                return;
             }
             if (!warned && System.nanoTime() - warnAt >= 0) {
                 warned = true;
@@ -136,6 +130,9 @@ final class QueueWorker {
     /** Checks the port while no job would reveal a crash, so that the start of the next process is recognized. */
     private void awaitPause() throws InterruptedException {
         while (!pauses.tryAcquire(IDLE_POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (app.isStopping()) {
+                return;
+            }
             if (endpoint.timeouts().isIdle() && !client.isListening()) {
                 app.noteListening(false);
                 return;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeliveryRulesTest {
     private final AtomicLong nanos = new AtomicLong();
-    private final AppState app = new AppState(nanos::get);
+    private final AppState app = new AppState(nanos::get, Duration.ofSeconds(55));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -59,5 +59,39 @@ class DeliveryRulesTest {
         app.noteListening(false);
         app.noteListening(true);
         assertThat(app.isStopping()).isTrue();
+    }
+
+    @Test
+    void anAnnouncedExitExpiresAfterTheGracePeriodButSigtermDoesNot() {
+        for (int hook = 0; hook < 2; hook++) {
+            app.noteExitAnnounced();
+            nanos.addAndGet(Duration.ofSeconds(59).toNanos());
+            assertThat(app.isStopping()).isTrue();
+            assertThat(app.isExiting()).isTrue();
+
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            assertThat(app.isStopping()).isFalse();
+            assertThat(app.isExiting()).isFalse();
+        }
+
+        app.noteExiting();
+        nanos.addAndGet(Duration.ofDays(1).toNanos());
+        assertThat(app.isStopping()).isTrue();
+    }
+
+    @Test
+    void repeatedHooksPauseTheDeliveryForAboutHalfOfTheTime() {
+        for (int interval : new int[] {1, 59, 61, 90}) {
+            int paused = 0;
+            for (int second = 0; second < 36_000; second++) {
+                if (second % interval == 0) {
+                    app.noteExitAnnounced();
+                    app.noteStopping(Duration.ofMinutes(1));
+                }
+                paused += app.isStopping() ? 1 : 0;
+                nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            }
+            assertThat(paused).as("a hook every %s s", interval).isBetween(17_000, 18_120);
+        }
     }
 }
