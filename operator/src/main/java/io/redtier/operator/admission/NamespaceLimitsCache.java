@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /** Caches the limits of each namespace briefly, for callers that need them often. Thread-safe. */
 @Singleton
@@ -24,6 +24,9 @@ public class NamespaceLimitsCache {
 
     private static final Duration VALID = Duration.ofSeconds(30);
     private static final Duration VALID_WHILE_IDLE = Duration.ofMinutes(5);
+
+    /** Callers of the webhook can name any namespace. */
+    private static final int MAX_ENTRIES = 5_000;
 
     private record Entry(Instant at, CompletableFuture<NamespaceLimits> limits) {
 
@@ -60,11 +63,11 @@ public class NamespaceLimitsCache {
         }
     }
 
-    /** Returns the limits without blocking. Completes with no limits if the API server fails or is too slow. */
-    public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
-        return load(namespace, VALID)
-                .exceptionally(failure -> NamespaceLimits.NONE)
-                .completeOnTimeout(NamespaceLimits.NONE, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    /** Returns the limits if they are cached or being read. Neither blocks nor calls the API server. */
+    public Optional<CompletableFuture<NamespaceLimits>> known(String namespace) {
+        return Optional.ofNullable(entries.get(namespace))
+                .filter(entry -> !entry.isStale(clock.instant(), VALID))
+                .map(entry -> entry.limits().copy());
     }
 
     /** Returns whether the cluster is ready, its spec is applied, and none of its pods is rejected. */
@@ -83,7 +86,8 @@ public class NamespaceLimitsCache {
 
     private CompletableFuture<NamespaceLimits> load(String namespace, Duration valid) {
         Instant now = clock.instant();
-        entries.values().removeIf(entry -> entry.isStale(now, VALID_WHILE_IDLE));
+        Duration kept = entries.size() < MAX_ENTRIES ? VALID_WHILE_IDLE : Duration.ZERO;
+        entries.values().removeIf(entry -> entry.isStale(now, kept));
         return entries.compute(
                         namespace,
                         (key, known) -> known != null && !known.isStale(now, valid)

@@ -1,5 +1,6 @@
 package io.redtier.operator.webhook;
 
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /**
@@ -25,6 +27,7 @@ import org.jboss.logging.Logger;
 public class AdmissionReviews {
     private static final Logger LOG = Logger.getLogger(AdmissionReviews.class);
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9-]{1,63}");
 
     private final InjectionSettings settings;
     private final KubernetesSerialization serialization;
@@ -68,13 +71,16 @@ public class AdmissionReviews {
     }
 
     static JsonNode request(String review) throws JsonProcessingException {
+        if (review.isEmpty()) {
+            throw new JsonParseException("the review is empty");
+        }
         return JSON.readTree(review).path("request");
     }
 
-    /** Returns the namespace whose limits apply to the reviewed pod; empty for the operator's self-test. */
+    /** Returns the namespace whose limits apply to the reviewed pod; empty for an invalid name and for the self-test. */
     static Optional<String> namespace(JsonNode request) {
         return Optional.of(request.path("namespace").asText())
-                .filter(name -> !name.isEmpty() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
+                .filter(name -> NAMESPACE.matcher(name).matches() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
     }
 
     private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits, JobOwner owner)

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.operator.DaemonThreads;
+import io.redtier.operator.threads.SharedExecutor;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -32,10 +33,14 @@ public class JobOwners {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final String BATCH = "batch/v1";
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
+    private static final int THREADS = 16;
 
-    private record JobId(String namespace, String name, String uid) {}
+    /** Includes the caller, so that no caller waits in the queue of another. */
+    private record JobId(String caller, String namespace, String name, String uid) {}
 
     private final KubernetesClient client;
+    private final SharedExecutor readers = new SharedExecutor("job-owner", THREADS);
 
     /** The pods of a parallel Job share a lookup. */
     private final Map<JobId, CompletableFuture<JobOwner>> running = new ConcurrentHashMap<>();
@@ -45,26 +50,28 @@ public class JobOwners {
     }
 
     /** Returns the owner for the pod of an admission request. Does not block, and does not complete exceptionally. */
-    CompletableFuture<JobOwner> find(JsonNode request) {
+    CompletableFuture<JobOwner> find(String caller, JsonNode request) {
         return request.at("/object/metadata/ownerReferences")
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean()
                         && owner.path("apiVersion").asText().equals(BATCH)
                         && owner.path("kind").asText().equals("Job"))
                 .findFirst()
-                .map(job -> lookUp(new JobId(
+                .map(job -> new JobId(
+                        caller,
                         request.path("namespace").asText(),
                         job.path("name").asText(),
-                        job.path("uid").asText())))
+                        job.path("uid").asText()))
+                .filter(job -> Stream.of(job.namespace(), job.name(), job.uid()).allMatch(NAME.asMatchPredicate()))
+                .map(this::lookUp)
                 .orElseGet(() -> CompletableFuture.completedFuture(JobOwner.NONE));
     }
 
     private CompletableFuture<JobOwner> lookUp(JobId job) {
         running.values().removeIf(CompletableFuture::isDone);
-        return running.computeIfAbsent(job, id -> CompletableFuture.supplyAsync(() -> read(id), JobOwners::start))
-                .copy()
+        return running.computeIfAbsent(job, id -> readers.submit(id.caller(), id.namespace(), () -> read(id))
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> failed(job, failure));
+                .exceptionally(failure -> failed(id, failure)));
     }
 
     private JobOwner read(JobId id) {
@@ -106,9 +113,5 @@ public class JobOwners {
                 + ", so its pod cannot get the policies of a CronJob; check the operator's connection to the API server";
         LOG.warn(problem, failure);
         return new JobOwner(null, problem);
-    }
-
-    private static void start(Runnable read) {
-        new DaemonThreads("job-owner").newThread(read).start();
     }
 }

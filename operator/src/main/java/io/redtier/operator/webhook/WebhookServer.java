@@ -46,6 +46,7 @@ public class WebhookServer {
 
     private static final Logger LOG = Logger.getLogger(WebhookServer.class);
     private static final int EVENT_LOOPS = 2;
+    private static final int MAX_CONNECTIONS = 1024;
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
     /** Longer than API servers keep a connection that they don't use. */
     private static final int IDLE_SECONDS = 300;
@@ -58,6 +59,7 @@ public class WebhookServer {
     private final InjectionRoute route;
     private final InjectionSettings.WebhookSettings settings;
     private final String host;
+    private final WebhookConnections connections = new WebhookConnections(MAX_CONNECTIONS);
     private final ScheduledExecutorService keeper =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("webhook-keeper"));
 
@@ -187,6 +189,7 @@ public class WebhookServer {
                             .setSsl(true)
                             .setKeyCertOptions(certificate.identity())
                             .setIdleTimeout(IDLE_SECONDS))
+                    .connectionHandler(connections)
                     .requestHandler(router)
                     .listen(settings.port().getAsInt(), host)
                     .onSuccess(listening -> server = listening)

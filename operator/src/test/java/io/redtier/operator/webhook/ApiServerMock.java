@@ -4,6 +4,8 @@ import io.redtier.devcluster.apiserver.http.ServerCertificate;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -73,6 +75,14 @@ public final class ApiServerMock {
             out.write('x');
         }
         return !"close".equals(connection.getHeaderField("Connection"));
+    }
+
+    /** Opens a connection from another loopback address, and sends a text. */
+    Socket sendFrom(String address, String text) throws IOException {
+        Socket socket = trust.getSocketFactory().createSocket("127.0.0.1", port, InetAddress.getByName(address), 0);
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+        return socket;
     }
 
     private HttpsURLConnection connect(String path) throws IOException {

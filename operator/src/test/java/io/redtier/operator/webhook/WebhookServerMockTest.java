@@ -1,6 +1,7 @@
 package io.redtier.operator.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -11,16 +12,19 @@ import io.redtier.devcluster.apiserver.http.ServerCertificate;
 import io.redtier.operator.WebhookFiles;
 import io.redtier.operator.admission.NamespaceLimits;
 import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.testredis.NeedsLinux;
 import io.redtier.testredis.Slow;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,8 +66,8 @@ class WebhookServerMockTest {
         };
         NamespaceLimitsCache noLimits = new NamespaceLimitsCache(null, Clock.systemUTC()) {
             @Override
-            public CompletableFuture<NamespaceLimits> getOrNone(String namespace, Duration timeout) {
-                return CompletableFuture.completedFuture(NamespaceLimits.NONE);
+            public NamespaceLimits get(String namespace) {
+                return NamespaceLimits.NONE;
             }
         };
         server = new WebhookServer(
@@ -177,5 +181,57 @@ class WebhookServerMockTest {
                 .contains("\"allowed\":false");
         assertThat(api.review("/inject", "required", nameless)).contains("\"allowed\":true", "\"warnings\"");
         assertThat(api.review("/inject", "true", nameless)).contains("\"allowed\":true", "\"warnings\"");
+    }
+
+    @Test
+    @NeedsLinux
+    void unfinishedBodiesAreBoundedAndMakeRoomForAnotherCaller() throws Exception {
+        start();
+        ApiServerMock api = new ApiServerMock(port, certificate);
+        List<Socket> stalled = new ArrayList<>();
+        List<String> replies = new CopyOnWriteArrayList<>();
+        try {
+            for (int i = 0; i < 9; i++) {
+                stalled.add(api.sendFrom("127.0.0.9", "POST /inject HTTP/1.1\r\n"));
+            }
+            for (Socket socket : stalled) {
+                socket.getOutputStream().write("Host: x\r\nContent-Length: 2097152\r\n\r\n{".getBytes(StandardCharsets.UTF_8));
+                new Thread(() -> replies.add(status(socket))).start();
+            }
+            await().atMost(PATIENCE).until(() -> !replies.isEmpty());
+            assertThat(replies).startsWith("HTTP/1.1 429");
+
+            assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
+            await("a connection is closed").atMost(PATIENCE).until(() -> replies.contains(""));
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
+        }
+    }
+
+    private static String status(Socket socket) {
+        try {
+            return new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+
+    @Test
+    void aPodThatIsTooCostlyToPatchIsRejected() throws IOException {
+        start();
+        ApiServerMock api = new ApiServerMock(port, certificate);
+        String longest = "[" + "{},".repeat(1999) + "{}]";
+
+        assertThat(api.review("/inject", "true", HELLO.replace("\"ports", "\"env\": " + longest + ", \"ports")))
+                .contains("\"patch\"");
+        for (String spec : List.of(
+                "{\"volumes\": [{}," + longest.substring(1) + "}",
+                "{\"other\": [" + (longest + ",").repeat(15) + "1]}",
+                "{\"redtier.io/trusted-proxies\": \"" + "x,".repeat(20_000) + "\"}",
+                "{\"overhead\": {\"cpu\": \"1e999\"}}")) {
+            assertThatThrownBy(() -> api.review("/inject", "true", spec)).hasMessageContaining("code: 413");
+        }
     }
 }
