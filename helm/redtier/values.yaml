@@ -134,6 +134,14 @@ hostNetwork:
   # NetworkPolicies of RedisClusters allow these networks, because the operator no longer has a pod address.
   nodeCidrs: []
 
+# A NetworkPolicy for the incoming traffic of the operator pods; see docs/install.md. Both lists contain NetworkPolicy peers.
+networkPolicy:
+  enabled: false
+  # Who may read the metrics, in addition to the pods of the release namespace.
+  metricsFrom: []
+  # From where API servers call the webhook, such as [{ipBlock: {cidr: 10.0.0.0/28}}]. An empty list allows all sources.
+  webhookFrom: []
+
 # Image repository for RedisClusters that set spec.version. They run the image <redisImageRepository>:<version>.
 redisImageRepository: docker.io/library/redis
 # Image repository for RedisClusters that set spec.server: Valkey.
