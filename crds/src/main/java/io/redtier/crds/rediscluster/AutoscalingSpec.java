@@ -69,6 +69,7 @@ public class AutoscalingSpec {
     @JsonPropertyDescription(
             "Target number of operations per second for each Redis node. Default: no target; only CPU usage limits the load.")
     @Min(1)
+    @Max(Integer.MAX_VALUE)
     private Integer opsPerSecondPerNode;
 
     @JsonPropertyDescription("Minimum time between a scale-in and the next scale-out. Default: 60s.")
