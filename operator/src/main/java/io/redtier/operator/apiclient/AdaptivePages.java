@@ -1,0 +1,99 @@
+package io.redtier.operator.apiclient;
+
+import java.nio.ByteBuffer;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.net.URI;
+import com.github.benmanes.caffeine.cache.Cache;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.redtier.operator.apiclient.ResponseLimits.ResponseTooLargeException;
+
+/** Asks for fewer objects per page while they are large, because the API server cannot limit a page's bytes. Thread-safe. */
+final class AdaptivePages implements HttpClient {
+
+    private static final Pattern LIMIT = Pattern.compile("(?<=[?&]limit=)\\d{1,9}");
+
+    private final HttpClient http;
+    private final Cache<String, Integer> reducedLimits =
+            Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
+
+    AdaptivePages(HttpClient http) {
+        this.http = http;
+    }
+
+    /** Returns the number of objects that a request asks for, or 0 if it is not for a page. */
+    static int limit(URI uri) {
+        Matcher limit = LIMIT.matcher(uri.toString());
+        return limit.find() ? Integer.parseInt(limit.group()) : 0;
+    }
+
+    @Override
+    public <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, Class<T> type) {
+        int wanted = limit(request.uri());
+        if (wanted <= 1) {
+            return http.sendAsync(request, type);
+        }
+        String list = request.uri().toString().replaceFirst("(?<=[?&])continue=[^&]*&", "");
+        int limit = Objects.requireNonNullElse(reducedLimits.getIfPresent(list), wanted);
+        HttpRequest page = ((StandardHttpRequest) request)
+                .newBuilder()
+                .uri(LIMIT.matcher(request.uri().toString()).replaceFirst(Integer.toString(limit)))
+                .build();
+        return http.sendAsync(page, type)
+                .thenApply(response -> {
+                    if (limit < wanted && response.body() instanceof byte[] body) {
+                        boolean hasRoom = body.length < ResponseLimits.PAGE_BYTES / 2;
+                        reducedLimits.put(list, Math.min(wanted, hasRoom ? 2 * limit : limit));
+                    }
+                    return response;
+                })
+                .exceptionallyCompose(error -> {
+                    if (!(error.getCause() instanceof ResponseTooLargeException)) {
+                        return CompletableFuture.failedFuture(error);
+                    }
+                    reducedLimits.put(list, Math.max(1, limit / 8));
+                    return sendAsync(request, type);
+                });
+    }
+
+    @Override
+    public CompletableFuture<HttpResponse<AsyncBody>> consumeBytes(
+            HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+        return http.consumeBytes(request, consumer);
+    }
+
+    @Override
+    public DerivedClientBuilder newBuilder() {
+        return http.newBuilder();
+    }
+
+    @Override
+    public WebSocket.Builder newWebSocketBuilder() {
+        return http.newWebSocketBuilder();
+    }
+
+    @Override
+    public HttpRequest.Builder newHttpRequestBuilder() {
+        return http.newHttpRequestBuilder();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return http.isClosed();
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}
