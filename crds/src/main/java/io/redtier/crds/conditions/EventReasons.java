@@ -97,6 +97,7 @@ public interface EventReasons {
     }
 
     interface OperatorEvent {
+        EventReason RECONCILE_FAILED = warning("ReconcileFailed", "The operator cannot read or reconcile this object, and keeps trying. The message gives the cause.");
         EventReason NAMESPACE_INACCESSIBLE = warning(
                 "NamespaceInaccessible",
                 "A namespace in `watchNamespaces` does not exist, or the operator may not watch it.");

@@ -171,6 +171,7 @@ public interface RedisClusterConditions {
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
+        Reason UNREADABLE = TYPE.warning("Unreadable", "The operator cannot read a value of the spec. The message names the field, and the previous spec stays in effect.").stalls();
         Reason CHANGING_MODE = TYPE.problem(
                         "ChangingMode",
                         "The RedisCluster is changing from Standalone to Sentinel mode. Replicas are added when the sentinels and the first Redis pod are prepared, and that pod has room for a fork.")

@@ -1,5 +1,8 @@
 package io.redtier.operator.backup;
 
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.redtier.operator.status.ReconcileFailures;
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -78,7 +81,7 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
 
     @Override
     public List<EventSource<?, RedisBackup>> prepareEventSources(EventSourceContext<RedisBackup> context) {
-        return List.of(new InformerEventSource<>(
+        return List.of(new ResolvingEventSource<>(
                 InformerEventSourceConfiguration.from(Job.class, RedisBackup.class)
                         .withName("jobs")
                         .withLabelSelector(BackupJob.LABEL)
@@ -89,7 +92,12 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
 
     @Override
     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
-        return share.run(backup, context, () -> reconcileNow(backup, context));
+        return share.run(backup, context, () -> ReconcileFailures.isReadable(backup, context, events) ? reconcileNow(backup, context) : UpdateControl.noUpdate());
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<RedisBackup> updateErrorStatus(RedisBackup backup, Context<RedisBackup> context, Exception e) {
+        return ReconcileFailures.report(backup, context, e, events);
     }
 
     private UpdateControl<RedisBackup> reconcileNow(RedisBackup backup, Context<RedisBackup> context) {

@@ -1,5 +1,8 @@
 package io.redtier.operator.externalredis;
 
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.redtier.operator.status.ReconcileFailures;
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -66,7 +69,7 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
     @Override
     public List<EventSource<?, ExternalRedis>> prepareEventSources(EventSourceContext<ExternalRedis> context) {
         return List.of(
-                new InformerEventSource<>(
+                new ResolvingEventSource<>(
                         InformerEventSourceConfiguration.from(Secret.class, ExternalRedis.class)
                                 .withName("users")
                                 .withLabelSelector(Labels.COMPONENT + "=" + UserSecret.EXTERNAL_COMPONENT)
@@ -79,7 +82,12 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     @Override
     public UpdateControl<ExternalRedis> reconcile(ExternalRedis external, Context<ExternalRedis> context) {
-        return share.run(external, context, () -> reconcileNow(external, context));
+        return share.run(external, context, () -> ReconcileFailures.isReadable(external, context, events) ? reconcileNow(external, context) : UpdateControl.noUpdate());
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<ExternalRedis> updateErrorStatus(ExternalRedis external, Context<ExternalRedis> context, Exception e) {
+        return ReconcileFailures.report(external, context, e, events);
     }
 
     private UpdateControl<ExternalRedis> reconcileNow(ExternalRedis external, Context<ExternalRedis> context) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.leaderelection;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationService;
@@ -174,7 +175,7 @@ public class Controllers {
         limitNamespaces(controller);
         controller.start(false);
         if (controller.getReconciler() instanceof LeadershipAware<?> reconciler) {
-            known(controller).findFirst().ifPresent(object -> ((LeadershipAware<P>) reconciler)
+            known(controller).filter(object -> !Placeholder.is(object)).findFirst().ifPresent(object -> ((LeadershipAware<P>) reconciler)
                     .warmUp(object, context(controller, object)));
         }
     }

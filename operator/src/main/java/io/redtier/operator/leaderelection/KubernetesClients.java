@@ -1,5 +1,13 @@
 package io.redtier.operator.leaderelection;
 
+import io.redtier.operator.apiclient.BoundedClient;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import jakarta.inject.Singleton;
+import java.util.stream.Stream;
+import io.redtier.operator.apiclient.TolerantSerialization;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.quarkus.kubernetes.client.KubernetesResources;
+import io.quarkus.kubernetes.client.KubernetesClientObjectMapper;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,14 +34,23 @@ public class KubernetesClients {
     @Produces
     @ApplicationScoped
     KubernetesClient client(KubernetesSerialization serialization, Config config, Fence fence) {
-        return new KubernetesClientBuilder()
-                .withKubernetesSerialization(serialization)
-                .withConfig(config)
-                .withHttpClientFactory(new VertxHttpClientFactory())
-                .withHttpClientBuilderConsumer(
-                        builder -> builder.addOrReplaceInterceptor("fence", new KubernetesFence(fence))
-                                .addOrReplaceInterceptor("fresh-lists", new FreshLists()))
-                .build();
+        return new BoundedClient(
+                new VertxHttpClientFactory()
+                        .newBuilder(config)
+                        .addOrReplaceInterceptor("fence", new KubernetesFence(fence))
+                        .addOrReplaceInterceptor("fresh-lists", new FreshLists()),
+                config,
+                serialization);
+    }
+
+    @Produces
+    @Singleton
+    @SuppressWarnings({"rawtypes", "unchecked"}) // Quarkus declares the bean with the raw type.
+    KubernetesSerialization serialization(
+            @KubernetesClientObjectMapper ObjectMapper mapper, @KubernetesResources Class[] kinds) {
+        KubernetesSerialization serialization = new TolerantSerialization(mapper, false);
+        Stream.of(kinds).forEach(serialization::registerKubernetesResource);
+        return serialization;
     }
 
     void close(@Disposes KubernetesClient client) {

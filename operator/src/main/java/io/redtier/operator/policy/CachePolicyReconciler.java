@@ -1,5 +1,8 @@
 package io.redtier.operator.policy;
 
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -22,9 +25,11 @@ import java.util.concurrent.TimeUnit;
 public class CachePolicyReconciler implements Reconciler<CachePolicy> {
 
     private final PolicyController controller;
+    private final EventRecorder events;
     private final ControllerShare<CachePolicy> share;
 
-    public CachePolicyReconciler(PolicyController controller, NamespaceShares shares) {
+    public CachePolicyReconciler(PolicyController controller, NamespaceShares shares, EventRecorder events) {
+this.events = events;
         this.controller = controller;
         this.share = shares.of(CachePolicy.class);
     }
@@ -37,5 +42,10 @@ public class CachePolicyReconciler implements Reconciler<CachePolicy> {
     @Override
     public UpdateControl<CachePolicy> reconcile(CachePolicy policy, Context<CachePolicy> context) {
         return share.run(policy, context, () -> controller.reconcile(PolicyKind.CACHE, policy, new CachePolicy()));
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<CachePolicy> updateErrorStatus(CachePolicy policy, Context<CachePolicy> context, Exception e) {
+        return ReconcileFailures.report(policy, context, e, events);
     }
 }

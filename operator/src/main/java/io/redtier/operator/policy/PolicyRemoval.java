@@ -1,5 +1,6 @@
 package io.redtier.operator.policy;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -116,7 +117,7 @@ public class PolicyRemoval {
     }
 
     private Set<Workload> workloads(HasMetadata object) {
-        Policy policy = PolicyIndexer.read(object);
+        Policy policy = PolicyIndexer.identify(object);
         Set<Workload> workloads = new LinkedHashSet<>(policy.targets().workloads());
         // Those that it was attached to before must lose its part.
         workloads.addAll(watch.publishedWith(policy));
@@ -136,7 +137,7 @@ public class PolicyRemoval {
     }
 
     private void begin(HasMetadata object, Workload workload) {
-        Withdrawal withdrawal = new Withdrawal(object, workload, clock.instant());
+        Withdrawal withdrawal = new Withdrawal(object == null ? null : Placeholder.standIn(object), workload, clock.instant());
         schedule(workload.namespace(), () -> tryTo(withdrawal), Duration.ZERO);
     }
 
@@ -207,7 +208,12 @@ public class PolicyRemoval {
 
     /** Keeps the finalizers of others. If the policy was changed meanwhile, it is reconciled again. */
     private void removeFinalizer(HasMetadata policy) {
-        List<String> others = policy.getMetadata().getFinalizers().stream()
+        try {
+            HasMetadata whole = Placeholder.resolve(policy, client);
+            if (whole == null) {
+                return;
+            }
+        List<String> others = whole.getMetadata().getFinalizers().stream()
                 .filter(finalizer -> !finalizer.equals(finalizer(policy)))
                 .toList();
         String patch = Serialization.asJson(List.of(
@@ -216,7 +222,6 @@ public class PolicyRemoval {
                         "path", "/metadata/resourceVersion",
                         "value", policy.getMetadata().getResourceVersion()),
                 Map.of("op", "replace", "path", "/metadata/finalizers", "value", others)));
-        try {
             client.resource(policy).patch(PatchContext.of(PatchType.JSON), patch);
         } catch (KubernetesClientException e) {
             LOG.debugf(

@@ -1,5 +1,8 @@
 package io.redtier.operator.policy;
 
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -22,9 +25,11 @@ import java.util.concurrent.TimeUnit;
 public class RateLimitPolicyReconciler implements Reconciler<RateLimitPolicy> {
 
     private final PolicyController controller;
+    private final EventRecorder events;
     private final ControllerShare<RateLimitPolicy> share;
 
-    public RateLimitPolicyReconciler(PolicyController controller, NamespaceShares shares) {
+    public RateLimitPolicyReconciler(PolicyController controller, NamespaceShares shares, EventRecorder events) {
+this.events = events;
         this.controller = controller;
         this.share = shares.of(RateLimitPolicy.class);
     }
@@ -37,5 +42,10 @@ public class RateLimitPolicyReconciler implements Reconciler<RateLimitPolicy> {
     @Override
     public UpdateControl<RateLimitPolicy> reconcile(RateLimitPolicy policy, Context<RateLimitPolicy> context) {
         return share.run(policy, context, () -> controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy()));
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<RateLimitPolicy> updateErrorStatus(RateLimitPolicy policy, Context<RateLimitPolicy> context, Exception e) {
+        return ReconcileFailures.report(policy, context, e, events);
     }
 }

@@ -207,7 +207,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
             RedisCluster cluster, Context<RedisCluster> context, Exception e) {
         return context.getRetryInfo()
                 .filter(retry -> retry.getAttemptCount() >= 2)
-                .flatMap(retry -> runner.failed(cluster, e))
+                .flatMap(retry -> runner.failed(cluster, context, e))
                 .map(ErrorStatusUpdateControl::patchStatus)
                 .orElseGet(ErrorStatusUpdateControl::defaultErrorProcessing);
     }

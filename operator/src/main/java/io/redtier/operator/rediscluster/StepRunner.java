@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.apiclient.Placeholder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -35,6 +38,7 @@ final class StepRunner {
     private final SentinelEventSource sentinels;
     private final StatusReport report;
     private final QuietChecks quiet;
+    private final EventRecorder events;
     private final ControllerShare<RedisCluster> share;
     private final Slot<LastResults> results;
     private final Slot<Boolean> hasObserved;
@@ -44,7 +48,8 @@ final class StepRunner {
             StatusReport report,
             QuietChecks quiet,
             ClusterMemory memory,
-            NamespaceShares shares) {
+            NamespaceShares shares, EventRecorder events) {
+this.events = events;
         this.sentinels = sentinels;
         this.report = report;
         this.quiet = quiet;
@@ -83,7 +88,10 @@ final class StepRunner {
     UpdateControl<RedisCluster> run(
             List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
         return share.run(resource, context, () -> {
-                    LastResults last =
+                    if (!Placeholder.complete(resource, context)) {
+return UpdateControl.noUpdate();
+}
+LastResults last =
                             results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
                     Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
                     quiet.endIfUnchanged(pass);
@@ -120,7 +128,8 @@ final class StepRunner {
     }
 
     /** Returns the status that is marked as outdated; empty if there is nothing to write. */
-    Optional<RedisCluster> failed(RedisCluster cluster, Exception e) {
+    Optional<RedisCluster> failed(RedisCluster cluster, Context<RedisCluster> context, Exception e) {
+ReconcileFailures.report(cluster, context, e, events);
         return report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage());
     }
 }

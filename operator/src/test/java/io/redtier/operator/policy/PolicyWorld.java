@@ -192,8 +192,9 @@ public final class PolicyWorld implements AutoCloseable {
         PolicyController controller = new PolicyController(
                 control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor, queues);
         NamespaceShares shares = new NamespaceShares(32);
-        started.register(new CachePolicyReconciler(controller, shares));
-        started.register(new RateLimitPolicyReconciler(controller, shares));
+        EventRecorder events = new EventRecorder(kubernetes, clock, settings.operator());
+        started.register(new CachePolicyReconciler(controller, shares, events));
+        started.register(new RateLimitPolicyReconciler(controller, shares, events));
         started.start();
         return started;
     }

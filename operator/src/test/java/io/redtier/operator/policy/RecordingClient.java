@@ -1,5 +1,9 @@
 package io.redtier.operator.policy;
 
+import io.redtier.operator.apiclient.BoundedClient;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.operator.apiclient.TolerantSerialization;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class RecordingClient implements AutoCloseable {
 
     /** Shared, because each new one inspects the model classes again. */
-    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+    private static final KubernetesSerialization SERIALIZATION = new TolerantSerialization(new ObjectMapper(), true);
 
     private final KubernetesClient client;
     private final List<String> writes = new CopyOnWriteArrayList<>();
@@ -31,10 +35,8 @@ final class RecordingClient implements AutoCloseable {
 
     RecordingClient(EmbeddedCluster cluster) {
         try {
-            client = new KubernetesClientBuilder()
-                    .withKubernetesSerialization(SERIALIZATION)
-                    .withConfig(operatorConfig(cluster))
-                    .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("writes", new Interceptor() {
+            Config config = operatorConfig(cluster);
+client = new BoundedClient(new VertxHttpClientFactory().newBuilder(config).addOrReplaceInterceptor("writes", new Interceptor() {
                         @Override
                         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                             String path = request.uri().getPath();
@@ -56,8 +58,7 @@ final class RecordingClient implements AutoCloseable {
                                 }
                             }
                         }
-                    }))
-                    .build();
+                    }), config, SERIALIZATION);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -79,6 +79,15 @@ public final class PolicyReader {
      * @param why the reason, with the remedy
      */
     public static Policy unread(PolicyKind kind, ObjectMeta metadata, Object spec, String why) {
+        return rejected(kind, metadata, spec, new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()));
+    }
+
+    /** As {@link #unread}, for a policy whose spec has a value that cannot be read. */
+    public static Policy unreadable(PolicyKind kind, ObjectMeta metadata, Object spec, String why) {
+        return rejected(kind, metadata, spec, new Policy.Validation(Accepted.INVALID, List.of(why), List.of()));
+    }
+
+    private static Policy rejected(PolicyKind kind, ObjectMeta metadata, Object spec, Policy.Validation validation) {
         PolicyId id = new PolicyId(kind, metadata.getNamespace(), metadata.getName());
         JsonNode content = JSON.valueToTree(spec);
         Targets targets = Targets.read(id, content.path("targetRefs"), new ArrayList<>());
@@ -89,7 +98,7 @@ public final class PolicyReader {
                 RouteTargets.read(kind, content, new ArrayList<>()),
                 List.of(new ClusterUse("spec.clusterRef", cluster(id, content, content), Purpose.DEFAULT)),
                 PolicyPart.EMPTY,
-                new Policy.Validation(Accepted.QUOTA_EXCEEDED, List.of(why), List.of()),
+validation,
                 new Policy.Options(
                         content.path("reportTopKeys").asBoolean(true), null, false, PurgeRequest.NONE, "", ""));
     }

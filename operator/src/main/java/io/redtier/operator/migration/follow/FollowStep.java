@@ -1,5 +1,6 @@
 package io.redtier.operator.migration.follow;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -93,7 +94,7 @@ public final class FollowStep {
     /** Forgets a deleted RedisCluster, and tries once to lift a fence that its unfinished promotion may have left. */
     public void forget(RedisCluster cluster, KubernetesClient client) {
         migration.forget(cluster);
-        if (Following.isFollowing(cluster) && cluster.getSpec().getSource().getPromote() != null) {
+        if (!Placeholder.is(cluster) && Following.isFollowing(cluster) && cluster.getSpec().getSource().getPromote() != null) {
             CompletableFuture.runAsync(() -> migration
                             .abort(cluster, SourceChecks.external(cluster, client))
                             .ifPresent(fenced -> LOG.warn(fenced.message())))

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -54,7 +55,7 @@ public class PolicyProblemMetrics {
         for (Condition problem : problems(object)) {
             meters.add(Gauge.builder(NAME, () -> 1)
                     .description("1 for each policy that is not in effect or that requests bypass")
-                    .tags(policy.and("rediscluster", clusters(PolicyIndexer.read(object))))
+                    .tags(policy.and("rediscluster", Placeholder.is(object) ? "" : clusters(PolicyIndexer.read(object))))
                     .tags("type", problem.getType(), "reason", problem.getReason())
                     .register(registry));
         }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterFacts;
@@ -45,7 +46,7 @@ final class AffectedPolicies {
     }
 
     void clusterChanged(HasMetadata before, HasMetadata after) {
-        if (before == null || after == null || !asSeen(before).equals(asSeen(after))) {
+        if (before == null || after == null || Placeholder.is(before) || !asSeen(before).equals(asSeen(after))) {
             tell(ClusterId.of(before == null ? after : before));
         }
     }

@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.operator.apiclient.BoundedStore;
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
@@ -27,27 +29,28 @@ final class Informers {
 
     private static final Logger LOG = Logger.getLogger(Informers.class);
 
+    private final KubernetesClient client;
     private final Duration startTimeout;
     private final List<SharedIndexInformer<?>> all = new ArrayList<>();
 
-    Informers(Duration startTimeout) {
+    Informers(KubernetesClient client, Duration startTimeout) {
+this.client = client;
         this.startTimeout = startTimeout;
     }
 
     /**
      * Adds an informer, whose objects come without {@code managedFields}.
      *
-     * @param changed told of each change with the object before (null: it is new) and after (null: it is gone)
+     * @param changed told of each change with the object before (null: it is new) and after (null: it is gone). Either
+     *     may be a {@link Placeholder}, except for the result of an update.
      */
     <T extends HasMetadata> SharedIndexInformer<T> add(Informable<T> objects, BiConsumer<T, T> changed) {
-        SharedIndexInformer<T> informer = objects.runnableInformer(0);
-        informer.itemStore(new TrimmedInformerStore<>());
-        return register(informer, changed);
+        return register(BoundedStore.informer(objects, client.getKubernetesSerialization(), Informers::withoutManagedFields), changed);
     }
 
     /** As {@link #add(Informable, BiConsumer)}, one informer for each of {@code places}. */
     <T extends HasMetadata> WatchedObjects<T> add(List<? extends Informable<T>> places, BiConsumer<T, T> changed) {
-        return new WatchedObjects<>(
+        return new WatchedObjects<>(client, 
                 places.stream().map(objects -> add(objects, changed)).toList());
     }
 
@@ -68,17 +71,20 @@ final class Informers {
             KubernetesClient client,
             BiConsumer<T, T> changed,
             String... fields) {
-        return new WatchedObjects<>(places.stream()
+        return new WatchedObjects<>(client, places.stream()
                 .map(objects -> register(reduced(objects, type, client, fields), changed))
                 .toList());
     }
 
     private static <T extends HasMetadata> SharedIndexInformer<T> reduced(
             Informable<T> objects, Class<T> type, KubernetesClient client, String... fields) {
-        SharedIndexInformer<T> informer = objects.runnableInformer(0);
-        informer.itemStore(new ReducedStateItemStore<>(
-                ReducedStateItemStore.NAME_KEY_STATE, type, client.getKubernetesSerialization(), fields));
-        return informer;
+        return BoundedStore.informer(objects, client.getKubernetesSerialization(), object -> {
+            var reduction = new ReducedStateItemStore<>(ReducedStateItemStore.NAME_KEY_STATE, type, client.getKubernetesSerialization(), fields);
+            reduction.put(reduction.getKey(object), object);
+            T reduced = reduction.get(reduction.getKey(object));
+            reduced.getMetadata().setUid(object.getMetadata().getUid());
+            return reduced;
+        });
     }
 
     /**
@@ -135,23 +141,10 @@ final class Informers {
         return informer;
     }
 
-    /**
-     * Informer store without {@code managedFields}: they can be larger than all the rest of a policy, and nobody reads them
-     * here. Thread-safe.
-     *
-     * @param <T> the objects
-     */
-    static final class TrimmedInformerStore<T extends HasMetadata> extends BasicItemStore<T> {
-
-        TrimmedInformerStore() {
-            super(Cache::metaNamespaceKeyFunc);
-        }
-
-        @Override
-        public T put(String key, T object) {
-            object.getMetadata().setManagedFields(List.of());
-            return super.put(key, object);
-        }
+    /** They can be larger than all the rest of a policy, and nothing reads them here. */
+    private static <T extends HasMetadata> T withoutManagedFields(T object) {
+        object.getMetadata().setManagedFields(List.of());
+        return object;
     }
 
     /**
@@ -160,10 +153,20 @@ final class Informers {
      * @param informers one for all namespaces, or one for each
      * @param <T> the kind
      */
-    record WatchedObjects<T extends HasMetadata>(List<SharedIndexInformer<T>> informers) {
+    record WatchedObjects<T extends HasMetadata>(KubernetesClient client, List<SharedIndexInformer<T>> informers) {
 
         /** The object; null if there is none. */
         T get(String namespace, String name) {
+            return resolve(stored(namespace, name));
+        }
+
+        /** See {@link Placeholder#resolve}. */
+        T resolve(T stored) {
+            return Placeholder.resolve(stored, client);
+        }
+
+        /** Returns the object or its {@link Placeholder}; null if there is none. */
+        T stored(String namespace, String name) {
             String key = Cache.namespaceKeyFunc(namespace, name);
             return informers.stream()
                     .map(informer -> informer.getStore().getByKey(key))
@@ -172,18 +175,34 @@ final class Informers {
                     .orElse(null);
         }
 
+        /** Returns all objects, or their {@link Placeholder}s. */
         Stream<T> all() {
             return informers.stream().flatMap(informer -> informer.getStore().list().stream());
         }
 
         /** Those that an indexer finds under a key. */
         Stream<T> byIndex(String index, String key) {
+            return storedByIndex(index, key).map(this::resolve).filter(Objects::nonNull);
+        }
+
+        /** As {@link #byIndex}, but may return {@link Placeholder}s. */
+        Stream<T> storedByIndex(String index, String key) {
             return informers.stream().flatMap(informer -> informer.getIndexer().byIndex(index, key).stream());
         }
 
-        /** To be called before they are started. */
+        /** To be called before they are started. An indexer may read only metadata. */
         void addIndexers(Map<String, Function<T, List<String>>> indexers) {
-            informers.forEach(informer -> informer.addIndexers(indexers));
+            indexers.forEach((name, indexer) -> informers.forEach(informer -> informer.addIndexers(Map.of(name, object -> keys(indexer, object)))));
+        }
+
+        /** An exception would stop the informer for all namespaces. */
+        private List<String> keys(Function<T, List<String>> indexer, T object) {
+            try {
+                return indexer.apply(object);
+            } catch (RuntimeException e) {
+                LOG.warnf("Ignoring %s %s, whose metadata is invalid: %s", object.getKind(), Cache.metaNamespaceKeyFunc(object), e);
+                return List.of();
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -55,7 +56,7 @@ public final class InjectedPods {
                 "spec.initContainers",
                 "status.phase");
         pods.addIndexers(Map.of(
-                BY_WORKLOAD, pod -> InjectedPod.of(pod).map(InjectedPod::workload).map(InjectedPods::key).stream()
+                BY_WORKLOAD, pod -> InjectedPod.workloadOf(pod).map(InjectedPods::key).stream()
                         .toList()));
         services = informers.addFields(
                 scope.all(client.services()),
@@ -81,8 +82,7 @@ public final class InjectedPods {
                 : SidecarBypassCheck.of(
                         workload,
                         injected,
-                        services.byIndex(Cache.NAMESPACE_INDEX, workload.namespace())
-                                .toList());
+                        Placeholder.resolveAll(services.storedByIndex(Cache.NAMESPACE_INDEX, workload.namespace()).toList(), client));
     }
 
     /**
@@ -91,7 +91,8 @@ public final class InjectedPods {
      * @param byDefault whether that holds for pods that say nothing
      */
     public Set<Workload> toEvict(boolean byDefault) {
-        return pods.all()
+        // The pods of a workload with policies are resolved in each reconciliation.
+        return pods.all().filter(pod -> !Placeholder.is(pod))
                 .filter(pod -> SidecarEviction.isWanted(pod, byDefault))
                 .flatMap(pod -> InjectedPod.of(pod).stream())
                 .map(InjectedPod::workload)
@@ -99,6 +100,10 @@ public final class InjectedPods {
     }
 
     private void podChanged(Pod before, Pod after) {
+        if (Placeholder.is(before) || Placeholder.is(after)) {
+            Stream.of(before, after).filter(Objects::nonNull).flatMap(pod -> InjectedPod.workloadOf(pod).stream()).distinct().forEach(concerned);
+            return;
+        }
         Optional<InjectedPod> was = read(before);
         Optional<InjectedPod> is = read(after);
         // Of all that a pod tells, only what matters here.
@@ -120,12 +125,11 @@ public final class InjectedPods {
             return;
         }
         Service any = before == null ? after : before;
-        pods.byIndex(Cache.NAMESPACE_INDEX, any.getMetadata().getNamespace())
-                .flatMap(pod -> InjectedPod.of(pod).stream())
+        pods.storedByIndex(Cache.NAMESPACE_INDEX, any.getMetadata().getNamespace())
                 .filter(pod -> Stream.of(before, after)
                         .filter(Objects::nonNull)
-                        .anyMatch(service -> SidecarBypassCheck.selects(service, pod.labels())))
-                .map(InjectedPod::workload)
+                        .anyMatch(service -> Placeholder.is(service) || SidecarBypassCheck.selects(service, pod.getMetadata().getLabels())))
+                .flatMap(pod -> InjectedPod.workloadOf(pod).stream())
                 .distinct()
                 .forEach(concerned);
     }

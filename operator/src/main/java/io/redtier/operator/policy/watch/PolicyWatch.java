@@ -121,7 +121,7 @@ public class PolicyWatch {
         if (informers != null) {
             return;
         }
-        Informers added = new Informers(settings.startTimeout());
+        Informers added = new Informers(client, settings.startTimeout());
         // Asks the API server, which may not answer: then the next one who starts begins anew.
         clusters = new WatchedClusters(added, client, scope, affectedPolicies, policyObjects::keysChanged);
         informers = added;

@@ -26,7 +26,7 @@ final class PublishedMaps {
 
     /** The workloads for whose document a policy was an owner when it was published last. */
     List<Workload> workloads(Policy policy) {
-        return maps.byIndex(OWNER, policy.metadata().uid())
+        return maps.storedByIndex(OWNER, policy.metadata().uid())
                 .flatMap(map -> PublishedObjects.workloadOf(map).stream())
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -27,6 +28,7 @@ import java.util.function.BiConsumer;
  */
 final class RouteInformer {
 
+    private final KubernetesClient client;
     private final RouteKind kind;
     private final FilterWatchListDeletable<
                     GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
@@ -53,7 +55,8 @@ final class RouteInformer {
                 .withPlural(plural(kind))
                 .withNamespaced(true)
                 .build());
-        this.kind = kind;
+        this.client = client;
+this.kind = kind;
         this.objects = namespace.isEmpty() ? all.inAnyNamespace() : all.inNamespace(namespace);
         this.settings = settings;
         this.changed = changed;
@@ -75,14 +78,14 @@ final class RouteInformer {
         checkIfDue();
         return informer == null
                 ? new Listing(List.of(), Optional.of(unavailable))
-                : new Listing(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace), Optional.empty());
+                : new Listing(Placeholder.resolveAll(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace), client), Optional.empty());
     }
 
     /** Returns an object; empty if it does not exist or the kind is not watched. */
     synchronized Optional<GenericKubernetesResource> get(String namespace, String name) {
         checkIfDue();
         return Optional.ofNullable(informer)
-                .map(running -> running.getStore().getByKey(Cache.namespaceKeyFunc(namespace, name)));
+                .map(running -> running.getStore().getByKey(Cache.namespaceKeyFunc(namespace, name))).map(stored -> Placeholder.resolve(stored, client));
     }
 
     private void checkIfDue() {
@@ -105,7 +108,7 @@ final class RouteInformer {
     }
 
     private void start() {
-        Informers informers = new Informers(settings.startTimeout());
+        Informers informers = new Informers(client, settings.startTimeout());
         SharedIndexInformer<GenericKubernetesResource> added = informers.add(objects, changed);
         try {
             informers.start();

@@ -85,7 +85,7 @@ final class SelectedPods {
     private final class Pods {
 
         private final Workload workload;
-        private final Informers informers = new Informers(START);
+        private final Informers informers = new Informers(client, START);
         private final SharedIndexInformer<Pod> informer;
         private final CompletableFuture<Void> begun;
         private final CompletableFuture<Void> answered;

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -54,7 +55,7 @@ final class WatchedClusters {
         }
         LOG.warn("The ExternalRedis CRD is not installed, so no ExternalRedis can be used. To install it, run"
                 + " kubectl apply -f crds and restart the operator");
-        return new WatchedObjects<>(List.of());
+        return new WatchedObjects<>(client, List.of());
     }
 
     Optional<ClusterObject> get(ClusterId id) {
@@ -66,13 +67,15 @@ final class WatchedClusters {
 
     /** Returns a Secret with the opt-in label, or null. */
     Secret allowedSecret(String namespace, String name) {
-        return allowedSecrets.get(namespace, name);
+        Secret secret = allowedSecrets.get(namespace, name);
+        // A Secret that is read on demand may have lost the label just now.
+        return secret != null && UseConsent.ALLOWED.equals(secret.getMetadata().getLabels().get(UseConsent.LABEL)) ? secret : null;
     }
 
     /** How an ExternalRedis is logged in to. */
     ExternalAccess access(ExternalRedis external) {
         return ExternalAccess.of(
-                external, name -> allowedSecrets.get(external.getMetadata().getNamespace(), name));
+                external, name -> allowedSecret(external.getMetadata().getNamespace(), name));
     }
 
     private void secretChanged(Secret secret, AffectedPolicies affected) {
@@ -82,7 +85,7 @@ final class WatchedClusters {
                 .filter(external -> external.getMetadata()
                         .getNamespace()
                         .equals(secret.getMetadata().getNamespace()))
-                .filter(external -> ExternalAccess.secrets(external.getSpec())
+                .filter(external -> Placeholder.is(external) || ExternalAccess.secrets(external.getSpec())
                         .anyMatch(name -> name.equals(secret.getMetadata().getName())))
                 .forEach(external -> affected.tell(ClusterId.of(external)));
     }

@@ -1,5 +1,11 @@
 package io.redtier.operator.policy.watch;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.operator.apiclient.Placeholder;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.util.concurrent.TimeUnit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -24,6 +30,7 @@ final class WatchedPolicies {
 
     private final PolicyIndex book;
     private final PolicyIndexer indexer;
+    private final Set<PolicyId> retried = ConcurrentHashMap.newKeySet();
     private final AffectedPolicies affectedPolicies;
     private WatchedObjects<CachePolicy> cachePolicies;
     private WatchedObjects<RateLimitPolicy> limitPolicies;
@@ -42,7 +49,7 @@ final class WatchedPolicies {
         this.indexer = new PolicyIndexer(
                 book,
                 new NamespaceQuota(settings.namespacePolicies(), settings.namespaceBytes()),
-                this::get,
+                this::whole,
                 release,
                 secrets);
     }
@@ -64,8 +71,12 @@ final class WatchedPolicies {
                 (before, after) -> policyChanged(PolicyKind.RATE_LIMIT, before, after));
     }
 
-    /** Returns a policy object as last seen, or null if there is none. */
+    /** Returns a policy object as last seen or its {@link Placeholder}; null if there is none. */
     HasMetadata get(PolicyId id) {
+        return (id.kind() == PolicyKind.CACHE ? cachePolicies : limitPolicies).stored(id.namespace(), id.name());
+    }
+
+    private HasMetadata whole(PolicyId id) {
         return id.kind() == PolicyKind.CACHE
                 ? cachePolicies.get(id.namespace(), id.name())
                 : limitPolicies.get(id.namespace(), id.name());
@@ -81,17 +92,31 @@ final class WatchedPolicies {
 
     private void policyChanged(PolicyKind kind, HasMetadata before, HasMetadata after) {
         HasMetadata last = after == null ? before : after;
-        affectedPolicies.tell(indexer.update(id(kind, last)));
+        index(id(kind, last));
         policyListener.accept(last, after == null);
         policyMetrics.accept(last, after == null);
+    }
+
+    private void index(PolicyId id) {
+        try {
+            affectedPolicies.tell(indexer.update(id));
+        } catch (KubernetesClientException e) {
+            // A policy or its Secret had to be read on demand. Without a retry, the change would be lost.
+            if (cachePolicies.informers().stream().anyMatch(SharedIndexInformer::isRunning) && retried.add(id)) {
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+                    retried.remove(id);
+                    index(id);
+                });
+            }
+        }
     }
 
     /** Indexes the policies again whose token issuers take their keys from this Secret. */
     void keysChanged(Secret secret) {
         limitPolicies
                 .all()
-                .filter(policy -> ResolvedJwt.references(policy, secret))
-                .forEach(policy -> affectedPolicies.tell(indexer.update(id(PolicyKind.RATE_LIMIT, policy))));
+                .filter(policy -> Placeholder.is(policy) ? indexer.usesSecret(id(PolicyKind.RATE_LIMIT, policy), secret) : ResolvedJwt.references(policy, secret))
+                .forEach(policy -> index(id(PolicyKind.RATE_LIMIT, policy)));
     }
 
     private static PolicyId id(PolicyKind kind, HasMetadata object) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.model;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -60,7 +61,7 @@ public class ReferencedSecrets {
                                 && Objects.equals(last.generation(), generation)
                                 && last.since().plus(every).isAfter(now)
                         ? last
-                        : new Readings(generation, now, new ConcurrentHashMap<>()));
+                        : new Readings(generation, now, Caffeine.newBuilder().softValues().<String, Secret>build().asMap()));
         return readings.byName()
                 .computeIfAbsent(name, any -> reader.apply(cluster.getMetadata().getNamespace(), any));
     }

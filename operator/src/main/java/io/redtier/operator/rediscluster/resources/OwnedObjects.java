@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -20,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * therefore hashes every field of every object on each lookup. This class avoids that, and needs a copy of the SDK's
  * private index to do so. Thread-safe.
  */
-final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, RedisCluster> {
+final class OwnedObjects<T extends HasMetadata> extends ResolvingEventSource<T, RedisCluster> {
 
     private final Map<ResourceID, Set<ResourceID>> byCluster = new ConcurrentHashMap<>();
     private final Map<ResourceID, Set<ResourceID>> ownerlessByLabel = new ConcurrentHashMap<>();
@@ -36,7 +37,7 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
         for (ResourceID id : byCluster.getOrDefault(ResourceID.fromResource(cluster), Set.of())) {
             get(id).ifPresent(objects::add);
         }
-        return new DistinctObjects<>(objects);
+        return new DistinctObjects<>(resolve(objects));
     }
 
     /** Returns the objects that have the label of {@code cluster}, and belong to nobody. */
@@ -52,7 +53,7 @@ final class OwnedObjects<T extends HasMetadata> extends InformerEventSource<T, R
                 }
             });
         }
-        return objects;
+        return resolve(objects);
     }
 
     /** Returns how many objects of this kind the workflow has created, for all RedisClusters. */
