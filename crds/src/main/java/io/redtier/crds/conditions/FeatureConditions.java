@@ -44,8 +44,9 @@ public interface FeatureConditions {
         ConditionType TYPE = goodIfTrue("NetworkIsolated", "Whether a NetworkPolicy restricts access to the pods.");
         Reason APPLIED = TYPE.isTrue(
                 "Applied",
-                "The NetworkPolicy exists. It takes effect only if the network plugin enforces NetworkPolicies.");
+                "The NetworkPolicy matches `spec.access`. It takes effect only if the network plugin enforces NetworkPolicies.");
         Reason NOT_APPLIED = TYPE.problem("NotApplied", "The NetworkPolicy has not been created yet.");
+        Reason OUTDATED = TYPE.problem("Outdated", "The NetworkPolicy allows other clients than `spec.access` does.");
         Reason DISABLED = TYPE.isFalse("Disabled", "`spec.networkPolicy.enabled` is false.");
         Reason NETWORK_OPEN = TYPE.warning(
                 "NetworkOpen",
@@ -205,6 +206,10 @@ public interface FeatureConditions {
                 "Whether clients outside Kubernetes can connect. Present with `spec.externalAccess`.");
         Reason REACHABLE = TYPE.isTrue("Reachable", "The gateway is ready at the address in the message.");
         Reason NO_ADDRESS = TYPE.problem("NoAddress", "The external address is not known yet.");
+        Reason TLS_PENDING = TYPE.warning(
+                        "TlsPending",
+                        "`spec.tls` is not in effect yet, so no gateway is started. The status is `True` if an existing gateway serves without that protection.")
+                .eitherStatus();
         Reason NOT_CERTIFIED = TYPE.problem("NotCertified", "The TLS certificate is not valid for the external host.");
         Reason POD_REJECTED = TYPE.warning(
                         "PodRejected",

@@ -168,6 +168,9 @@ public interface RedisClusterConditions {
                 .blocking();
         Reason APPLIED = TYPE.isTrue("Applied", "All pods run with the configuration of the current generation.");
         Reason ROLLING_OUT = TYPE.isFalse("RollingOut", "Some pods still run with the previous configuration.");
+        Reason TLS_PENDING = TYPE.problem(
+                        "TlsPending", "Redis still accepts connections that `spec.tls` forbids.")
+                .waitsFor(PODS);
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
@@ -222,7 +225,7 @@ public interface RedisClusterConditions {
                         "PasswordRefused",
                         "The user-provided password has leading or trailing spaces, or contains control characters.")
                 .stalls();
-        Reason CERTIFICATE_REFUSED = TYPE.warning("CertificateRefused", "The user-provided certificate is unusable.")
+        Reason CERTIFICATE_REFUSED = TYPE.warning("CertificateRefused", "The user-provided certificate is unusable, or its issuer is not allowed.")
                 .stalls();
         Reason VOLUMES_MISSING = TYPE.problem("VolumesMissing", "Some PersistentVolumeClaims have no volume.");
         Reason REPLACING_CLAIMS = TYPE.problem(

@@ -27,6 +27,7 @@ public final class OperatorChange {
     /** With these reasons, the StatefulSets have been written for the generation of the condition. */
     private static final List<Reason> WRITTEN = List.of(
             ConfigurationApplied.APPLIED,
+            ConfigurationApplied.TLS_PENDING,
             ConfigurationApplied.MAINTENANCE_PENDING,
             ConfigurationApplied.MAX_MEMORY_LOWERED,
             ConfigurationApplied.NODES_UNREACHABLE,
