@@ -91,6 +91,13 @@ public interface OperatorConfig {
 
         /** CIDRs of the Kubernetes nodes, if the operator runs on the host network. NetworkPolicies allow them. */
         Optional<List<String>> operatorNetworks();
+
+        /**
+         * The ClusterIssuers of cert-manager that RedisClusters may use, separated by commas. An external issuer is
+         * written as Kind.group/name. The entry * allows all issuers, and a list without entries allows none.
+         */
+        @WithDefault("*")
+        Optional<List<String>> allowedClusterIssuers();
     }
 
     /** The rolling updates that the operator itself causes, for example after its upgrade. */
