@@ -1,9 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.ClientCertificates;
@@ -48,18 +46,16 @@ public class Certificates {
     private final Clock clock;
     private final Duration notice;
     private final CertManagerCleanup cleanup;
+    private final CertManagerRequests requests;
     private final ClusterDomain domain;
     /** What was made last, by the UID of the RedisCluster: its Secrets may not be seen yet. */
     private final Slot<TlsFiles> made;
-    /** What cert-manager was asked for last, by the same. */
-    private final Slot<GenericKubernetesResource> requested;
-
     /** What the pods were last seen to have loaded, by the same. */
     private final Slot<ObservedTrust> observed;
 
     public Certificates(ClusterMemory memory, ReferencedSecrets secrets, Clock clock, OperatorConfig config) {
         this.observed = memory.slot();
-        this.requested = memory.slot();
+        this.requests = new CertManagerRequests(memory, config);
         this.made = memory.slot();
         this.cleanup = new CertManagerCleanup(memory, secrets, clock);
         this.secrets = secrets;
@@ -79,11 +75,10 @@ public class Certificates {
         Optional<TlsSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getTls()).filter(tls -> ClusterSpec.wantsTls(cluster));
         if (acts) {
-            boolean wasRequested = requested.get(cluster.getMetadata().getUid()) != null;
-            cleanup.apply(cluster, before.isPresent() || wasRequested, context.getClient());
+            cleanup.apply(cluster, before.isPresent() || requests.wasRequested(cluster), context.getClient());
         }
         if (spec.map(TlsSpec::getCertManager).isEmpty()) {
-            requested.remove(cluster.getMetadata().getUid());
+            requests.forget(cluster);
         }
         if (spec.isEmpty()) {
             // Turning TLS off may wait for the maintenance window, and certificates are renewed until then.
@@ -139,27 +134,14 @@ public class Certificates {
         Set<String> issued = before.filter(files -> ClusterSpec.hasSentinels(cluster) && !files.isIssuedByOperator())
                 .map(files -> files.sentinels().names())
                 .orElse(Set.of());
-        GenericKubernetesResource wanted = CertificateRequest.of(
+        return requests.apply(
                 cluster,
                 CertificateNames.requested(
                         names(cluster, addresses(cluster, context)),
                         ExternalHost.of(cluster, context),
                         domain,
-                        issued));
-        String uid = cluster.getMetadata().getUid();
-        if (wanted.equals(requested.get(uid))) {
-            return Optional.empty();
-        }
-        try {
-            context.getClient().resource(wanted).forceConflicts().serverSideApply();
-            requested.put(uid, wanted);
-            return Optional.empty();
-        } catch (KubernetesClientException e) {
-            return Optional.of(
-                    e.getCode() == 404
-                            ? "cert-manager is not installed; install it, or remove certManager"
-                            : "cannot request a certificate from cert-manager: " + e.getMessage());
-        }
+                        issued),
+                context.getClient());
     }
 
     /** The previous certificates stay. */
