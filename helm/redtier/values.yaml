@@ -19,6 +19,10 @@ watchNamespaces: []
 # detects the domain from the DNS search domains of its pod.
 clusterDomain: ""
 
+# The ClusterIssuers that RedisClusters may name in spec.tls.certManager: "*" allows all, and an empty list allows none.
+# Write an external issuer as Kind.group/name or Kind.group/*. The Issuers of a RedisCluster's namespace are always allowed.
+allowedClusterIssuers: ["*"]
+
 # The addresses that the operator, its relays and its backup Jobs may connect to when a user has named them, as in an
 # ExternalRedis or an S3 endpoint. The most specific CIDR block decides. Link-local addresses are denied by default.
 # See docs/security.md.

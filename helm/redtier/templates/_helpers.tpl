@@ -111,6 +111,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 - name: REDTIER_EGRESS
   value: {{ join "," . | quote }}
 {{- end }}
+{{- if and (kindIs "slice" .Values.allowedClusterIssuers) (not (has "*" .Values.allowedClusterIssuers)) }}
+- name: REDTIER_REDISCLUSTER_ALLOWED_CLUSTER_ISSUERS
+  value: {{ join "," .Values.allowedClusterIssuers | default "," | quote }}
+{{- end }}
 {{- with .Values.clusterDomain }}
 - name: REDTIER_CLUSTER_DOMAIN
   value: {{ . | quote }}
