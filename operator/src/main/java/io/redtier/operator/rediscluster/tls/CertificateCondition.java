@@ -6,6 +6,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,9 +41,19 @@ public final class CertificateCondition {
                                     : String.join(", ", distrusting)));
         }
         return outdated.isEmpty()
-                ? CertificatesValid.VALID.with("the certificate is valid until " + end)
+                ? CertificatesValid.VALID.with("the certificate is valid until " + end + previousCa(files, distrusting))
                 : CertificatesValid.RENEWING.with("a renewed certificate is being distributed to "
-                        + String.join(", ", outdated) + "; pods receive it within two minutes");
+                        + String.join(", ", outdated) + "; pods receive it within two minutes" + previousCa(files, distrusting));
+    }
+
+    private static String previousCa(TlsFiles files, List<String> distrusting) {
+        if (files.keepsPreviousCa()) {
+            return "; the previous CA is still trusted, at least until "
+                    + files.trustChangedAt()
+                            .map(at -> at.plus(TrustChange.OVERLAP).truncatedTo(ChronoUnit.SECONDS).toString())
+                            .orElse("all pods present this certificate");
+        }
+        return distrusting.isEmpty() ? "" : "; the previous CA may still be trusted by " + String.join(", ", distrusting);
     }
 
     private static String remedy(TlsSpec tls) {

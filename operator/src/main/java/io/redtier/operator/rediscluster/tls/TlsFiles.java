@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param authorities those that the operator signs with; empty when the certificates are given
  * @param trustChangedAt when a CA was last added, or started to sign; empty if that never happened
  * @param awaitsTrust whether certificates of another CA wait until all pods trust it; not stored
+ * @param keepsPreviousCa whether {@code trusted} has a CA that the last step of a CA change will remove; not stored
  */
 public record TlsFiles(
         String trusted,
@@ -26,7 +27,8 @@ public record TlsFiles(
         Optional<KeyedCertificate> client,
         Optional<Authorities> authorities,
         Optional<Instant> trustChangedAt,
-        boolean awaitsTrust) {
+        boolean awaitsTrust,
+        boolean keepsPreviousCa) {
 
     private static final String CHANGED_AT = "trust-changed-at";
 
@@ -37,15 +39,18 @@ public record TlsFiles(
             KeyedCertificate sentinels,
             Optional<KeyedCertificate> client,
             Optional<Authorities> authorities) {
-        this(trusted, nodes, sentinels, client, authorities, Optional.empty(), false);
+        this(trusted, nodes, sentinels, client, authorities, Optional.empty(), false, false);
     }
 
     TlsFiles withTrust(TrustBundle bundle, Optional<Instant> changedAt, boolean awaits) {
-        return new TlsFiles(bundle.pem(), nodes, sentinels, client, authorities, changedAt, awaits);
+        boolean previous = !awaits
+                && (!new TrustBundle(trusted).containsAll(bundle)
+                        || authorities.flatMap(Authorities::previous).isPresent());
+        return new TlsFiles(bundle.pem(), nodes, sentinels, client, authorities, changedAt, awaits, previous);
     }
 
     TlsFiles withIssuer(Optional<Authorities> issuer, Optional<KeyedCertificate> ofClients) {
-        return new TlsFiles(trusted, nodes, sentinels, ofClients, issuer, trustChangedAt, awaitsTrust);
+        return new TlsFiles(trusted, nodes, sentinels, ofClients, issuer, trustChangedAt, awaitsTrust, keepsPreviousCa);
     }
 
     /** Returns whether the operator has the key of the CA that signed the certificate of the nodes. */
@@ -79,6 +84,7 @@ public record TlsFiles(
                         Authorities.keyed(authority, "client"),
                         Authorities.read(authority),
                         Authorities.text(nodes, CHANGED_AT).flatMap(TlsMove::instant),
+                        false,
                         false)));
     }
 

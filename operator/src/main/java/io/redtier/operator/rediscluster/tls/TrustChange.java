@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 record TrustChange(ObservedTrust observed, Instant now, Duration notice) {
 
     /** How long an old CA stays trusted, for clients that still present a certificate from it. */
-    private static final Duration OVERLAP = Duration.ofHours(1);
+    static final Duration OVERLAP = Duration.ofHours(1);
 
     /** Returns whether certificates of any CA in {@code before} may be used. Expired certificates leave nothing to protect. */
     boolean mayUseNewCa(TlsFiles before) {

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.rediscluster.Specs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -102,5 +103,27 @@ class TrustChangeTest {
                 .containsOnlyKeys("tls.crt", "tls.key", "ca.crt")
                 .isEqualTo(OLD.nodeData());
         assertThat(after.trustId()).isEmpty();
+    }
+
+    @Test
+    void theConditionNamesThePreviousCaUntilNoPodTrustsIt() {
+        TlsFiles switched = next(next(OLD, NEW, true, true, Duration.ZERO), NEW, true, true, NOTICE);
+        TlsFiles done = next(switched, NEW, true, true, Duration.ofHours(2));
+
+        assertThat(message(switched)).endsWith("the previous CA is still trusted, at least until 2026-12-21T13:02:00Z");
+        assertThat(message(done, "shop-sentinel-0")).endsWith("may still be trusted by shop-sentinel-0");
+        assertThat(message(done)).contains("is valid").doesNotContain("previous");
+    }
+
+    @Test
+    void theConditionNamesThePreviousCaOfTheOperator() {
+        Authorities renewed = new Authorities(NEW_CA, Optional.empty(), Optional.of(OLD_CA.certificate()), "1");
+        TlsFiles files = issuedBy(NEW_CA, renewed.trusted()).withIssuer(Optional.of(renewed), Optional.empty());
+
+        assertThat(message(next(files, files, true, true, NOTICE))).contains("the previous CA is still trusted");
+    }
+
+    private static String message(TlsFiles files, String... distrusting) {
+        return CertificateCondition.of(Specs.encrypted(), files, List.of(), List.of(distrusting), START).message();
     }
 }
