@@ -50,6 +50,7 @@ public final class ResourceStep {
     private final AppliedInputs applied;
     private final RejectedPods rejected;
     private final CertificateDelivery certificates;
+    private final AccessRestrictions access;
 
     ResourceStep(
             ClusterMemory memory,
@@ -58,6 +59,7 @@ public final class ResourceStep {
             Clock clock,
             OperatorConfig config) {
         this.certificates = certificates;
+        this.access = new AccessRestrictions(config);
         this.rejected = rejected;
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
@@ -72,6 +74,7 @@ public final class ResourceStep {
         if (pass.isPaused()) {
             return;
         }
+        access.createPolicy(pass.cluster, pass.context);
         pass.error = pass.error.or(
                 () -> applySpec(pass.cluster, pass.observed, pass.spec.window(), pass.mayRoll, pass.context));
         // Also while the spec cannot be applied, because the primary may change meanwhile.
@@ -79,6 +82,7 @@ public final class ResourceStep {
         if (pass.error.isEmpty()) {
             LiveMetadata.update(pass.cluster, pass.context);
         } else {
+            access.applyWhileBlocked(pass.cluster, pass.context);
             LiveMetadata.protect(pass.cluster, pass.context);
         }
     }
@@ -107,9 +111,12 @@ public final class ResourceStep {
                 window.allows(Disruption.SENTINEL_RESTART),
                 mayRoll ? Set.of() : setsThatCanWait(cluster, observed.nodes(), context));
         desired.passTo(context);
-        return UnboundClaims.replace(cluster, context)
-                .or(() -> applied.ifChanged(cluster, desired, context, () -> apply(cluster, desired, context)))
-                .or(() -> volumes.expand(cluster, context))
+        Optional<BlockingError> error = UnboundClaims.replace(cluster, context)
+                .or(() -> applied.ifChanged(cluster, desired, context, () -> apply(cluster, desired, context)));
+        if (error.isEmpty()) {
+            access.release(cluster, context);
+        }
+        return error.or(() -> volumes.expand(cluster, context))
                 .or(() -> VolumeClasses.problem(
                         cluster, context.getSecondaryResources(PersistentVolumeClaim.class), clock.instant()));
     }

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.externalaccess;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.StatusCondition;
@@ -14,7 +15,9 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.ExternalHost;
+import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsGap;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -58,16 +61,20 @@ public final class ExternalAccessCondition implements ConditionSource {
             return Optional.of(ExternallyReachable.NOT_CERTIFIED.with("the certificate is not valid for " + host
                     + ", so clients reject it; add that host as a subject alternative name"));
         }
-        boolean ready = context.getSecondaryResourcesAsStream(Deployment.class)
+        Optional<Deployment> proxy = context.getSecondaryResourcesAsStream(Deployment.class)
                 .filter(deployment -> deployment.getMetadata().getName().equals(name))
-                .anyMatch(deployment -> deployment.getStatus() != null
-                        && deployment.getStatus().getReadyReplicas() != null
-                        && deployment.getStatus().getReadyReplicas() > 0);
-        Optional<String> rejection = context.getSecondaryResourcesAsStream(Deployment.class)
-                .filter(deployment -> deployment.getMetadata().getName().equals(name))
-                .flatMap(deployment -> FailedCreates.of(deployment).stream())
-                .map(why -> why + ". Change spec.externalAccess.resources or the rule")
                 .findFirst();
+        Optional<TlsGap> gap =
+                proxy.isEmpty() ? TlsGap.of(cluster, NodeConfig.inForce(cluster, context)) : Optional.empty();
+        if (gap.isPresent()) {
+            return Optional.of(ExternallyReachable.TLS_PENDING.with(
+                    false,
+                    "external access starts when spec.tls is in effect, because Redis still accepts "
+                            + gap.get().accepted() + "; see the condition ConfigurationApplied"));
+        }
+        boolean ready = proxy.map(Deployment::getStatus).map(DeploymentStatus::getReadyReplicas).orElse(0) > 0;
+        Optional<String> rejection =
+                proxy.flatMap(FailedCreates::of).map(why -> why + ". Change spec.externalAccess.resources or the rule");
         if (rejection.isPresent()) {
             return Optional.of(ExternallyReachable.POD_REJECTED.with(ready, rejection.get()));
         }
@@ -81,14 +88,29 @@ public final class ExternalAccessCondition implements ConditionSource {
         }
         return Optional.of(
                 ready
-                        ? ExternallyReachable.REACHABLE.with("reachable at " + endpoint.get()
-                                + (ClusterSpec.wantsTls(cluster)
-                                        ? ""
-                                        : "; passwords are sent unencrypted, so set tls: {enabled: true}"))
+                        ? reachable(cluster, "reachable at " + endpoint.get(), ProxyTls.of(proxy.orElseThrow()))
                         : ExternallyReachable.NOT_READY.with(
                                 "no pod of the Deployment " + name + " is ready; see why: kubectl describe pods -n "
                                         + namespace + " -l redtier.io/gateway="
                                         + cluster.getMetadata().getName()));
+    }
+
+    private static StatusCondition reachable(RedisCluster cluster, String where, ProxyTls tls) {
+        Optional<TlsGap> gap = tls.gap(cluster);
+        if (gap.isPresent()) {
+            return ExternallyReachable.TLS_PENDING.with(
+                    true,
+                    where + ", but the gateway accepts " + gap.get().accepted()
+                            + " until spec.tls is in effect; see the condition ConfigurationApplied");
+        }
+        if (!tls.enabled()) {
+            return ExternallyReachable.REACHABLE.with(where + "; passwords are sent unencrypted, so set tls: {enabled: true}");
+        }
+        boolean wasPending = ClusterSpec.conditions(cluster).stream().anyMatch(ExternallyReachable.TLS_PENDING::matches);
+        return wasPending && tls.replacing()
+                ? ExternallyReachable.TLS_PENDING.with(
+                        true, where + ", but gateway pods with the previous TLS settings are still being replaced")
+                : ExternallyReachable.REACHABLE.with(where);
     }
 
     private static boolean isStalled(String name, Context<RedisCluster> context) {

@@ -47,6 +47,7 @@ import java.util.TreeMap;
 public class ExternalGateway extends OwnedResource<Deployment> {
 
     static final String COMPONENT = "gateway";
+    static final String VARIABLE = "REDTIER_GATEWAY";
 
     private static final String LABEL = "redtier.io/gateway";
     private static final String CERTIFICATE = "/etc/redtier/tls";
@@ -131,7 +132,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                         cluster,
                         settings,
                         ProgramConfiguration.environment(
-                                "REDTIER_GATEWAY",
+                                VARIABLE,
                                 configuration(cluster, host, outsidePorts, ports, tls, policy),
                                 tls.filter(clients -> !policy.gatewaySettings().isEmpty())
                                         .map(clients -> "spec.tls with minVersion or cipherSuites")),

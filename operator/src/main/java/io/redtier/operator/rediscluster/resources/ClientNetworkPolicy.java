@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBui
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.AccessSpec;
@@ -49,6 +50,11 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
 
     @Override
     protected NetworkPolicy desired(RedisCluster cluster, Context<RedisCluster> context) {
+        return desired(cluster, config, context);
+    }
+
+    /** Returns the NetworkPolicy that the spec and the operator's configuration ask for. */
+    public static NetworkPolicy desired(RedisCluster cluster, OperatorConfig config, Context<RedisCluster> context) {
         // An operator without a Lease may run in a pod all the same; its client then has the namespace of that.
         Optional<String> own = config.lease()
                 .namespace()
@@ -101,6 +107,24 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
                 .withIngress(rules)
                 .endSpec()
                 .build();
+    }
+
+    /** Returns the desired NetworkPolicy without the ports of {@code spec.podTemplate}, which may be invalid. */
+    public static NetworkPolicy withoutAddedPorts(
+            RedisCluster cluster, OperatorConfig config, Context<RedisCluster> context) {
+        if (cluster.getSpec().getPodTemplate() == null) {
+            return desired(cluster, config, context);
+        }
+        RedisCluster plain = Serialization.clone(cluster);
+        plain.getSpec().setPodTemplate(null);
+        return desired(plain, config, context);
+    }
+
+    /** Returns the NetworkPolicy that the RedisCluster has. */
+    public static Optional<NetworkPolicy> find(RedisCluster cluster, Context<RedisCluster> context) {
+        return context.getSecondaryResourcesAsStream(NetworkPolicy.class)
+                .filter(policy -> policy.getMetadata().getName().equals(ClusterNames.networkPolicy(cluster)))
+                .findFirst();
     }
 
     /** Nodes and sentinels are in the first of these namespaces. */

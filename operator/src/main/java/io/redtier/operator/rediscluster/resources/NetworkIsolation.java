@@ -1,14 +1,17 @@
 package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.NetworkIsolated;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.NetworkPolicySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ConditionSource;
+import io.redtier.operator.rediscluster.network.AllowedPeers;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +24,37 @@ import java.util.Optional;
 @Singleton
 public final class NetworkIsolation implements ConditionSource {
 
+    private final OperatorConfig config;
+
+    NetworkIsolation(OperatorConfig config) {
+        this.config = config;
+    }
+
     @Override
     public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return Optional.of(condition(cluster, Preconditions.IsolatesNetwork.isThere(cluster, context)));
+        String name = ClusterNames.networkPolicy(cluster);
+        if (holdsFirstPods(cluster, context)) {
+            return Optional.of(NetworkIsolated.NOT_APPLIED.with("Redis does not start until the NetworkPolicy " + name
+                    + " exists; see the condition ConfigurationApplied, or set spec.networkPolicy: {enabled: false}"));
+        }
+        Optional<NetworkPolicy> policy = ClientNetworkPolicy.find(cluster, context);
+        if (policy.isPresent()
+                && !AllowedPeers.match(policy.get(), ClientNetworkPolicy.withoutAddedPorts(cluster, config, context))) {
+            return Optional.of(NetworkIsolated.OUTDATED.with("NetworkPolicy " + name
+                    + " does not match spec.access.allowedNamespaces; if this persists, see the condition"
+                    + " ConfigurationApplied"));
+        }
+        return Optional.of(condition(cluster, policy.isPresent()));
+    }
+
+    /** Returns whether the RedisCluster should have a NetworkPolicy, and has none. */
+    public static boolean isMissing(RedisCluster cluster, Context<RedisCluster> context) {
+        return ClientNetworkPolicy.find(cluster, context).isEmpty() && isWanted(cluster, false);
+    }
+
+    /** Only a new RedisCluster waits for its NetworkPolicy. A repair never does. */
+    static boolean holdsFirstPods(RedisCluster cluster, Context<RedisCluster> context) {
+        return isMissing(cluster, context) && Preconditions.isNew(cluster, context);
     }
 
     /** @param there whether it has one now */

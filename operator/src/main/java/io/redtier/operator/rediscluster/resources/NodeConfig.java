@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -17,6 +18,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
+import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.tls.TlsMove;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import io.redtier.operator.rediscluster.tls.TlsPolicy;
@@ -40,17 +42,25 @@ public final class NodeConfig {
 
     /** Before there are nodes to ask. */
     public static AcceptedConfig initial(RedisCluster cluster) {
-        String clients = ClusterSpec.clientCertificates(cluster) == ClientCertificates.None ? "no" : "optional";
         return AcceptedConfig.of(
                 change(
                         cluster,
                         Optional.empty(),
                         ClusterSpec.wantsTls(cluster),
-                        clients,
+                        clientAuthentication(cluster),
                         List.of(),
                         DefaultDirectives.initial(cluster),
                         Set.of()),
                 true);
+    }
+
+    /** A new RedisCluster has no clients that need time to receive their certificate. */
+    private static String clientAuthentication(RedisCluster cluster) {
+        return switch (ClusterSpec.clientCertificates(cluster)) {
+            case None -> "no";
+            case Optional -> "optional";
+            case Required -> "yes";
+        };
     }
 
     /** Returns the defaults for the running pods, whose directives {@code present} has by pod name. */
@@ -77,11 +87,16 @@ public final class NodeConfig {
             boolean tls,
             DefaultDirectives defaults,
             Set<String> learned) {
+        Optional<ConfigMap> map = map(cluster, context);
+        boolean withoutNotice = Certificates.files(context).flatMap(TlsFiles::client).isPresent()
+                && (map.isEmpty() || Preconditions.isNew(cluster, context));
         return change(
                 cluster,
-                map(cluster, context),
+                map,
                 tls,
-                Certificates.clientAuthentication(context),
+                withoutNotice
+                        ? clientAuthentication(cluster)
+                        : Certificates.clientAuthentication(context),
                 TlsPods.sentinels(context),
                 defaults,
                 learned);
@@ -90,7 +105,7 @@ public final class NodeConfig {
     /** How the nodes are to be spoken to, by what the ConfigMap says of it. */
     public static TlsMove tls(
             RedisCluster cluster, boolean maySwitch, Context<RedisCluster> context, Instant now, Duration notice) {
-        Optional<ConfigMap> map = map(cluster, context);
+        Optional<ConfigMap> map = map(cluster, context).filter(any -> !Preconditions.isNew(cluster, context));
         boolean on = TlsDirectives.areOn(inForce(map));
         // Outside the maintenance window, running nodes stay as they are.
         boolean wanted = maySwitch || map.isEmpty() ? ClusterSpec.wantsTls(cluster) : on;
@@ -108,6 +123,11 @@ public final class NodeConfig {
         return context.getSecondaryResourcesAsStream(ConfigMap.class)
                 .filter(map -> map.getMetadata().getName().equals(ClusterNames.configMap(cluster)))
                 .findFirst();
+    }
+
+    /** Returns the directives that the Redis nodes accepted last; empty before there is a ConfigMap. */
+    public static SortedMap<String, String> inForce(RedisCluster cluster, Context<RedisCluster> context) {
+        return inForce(map(cluster, context));
     }
 
     private static SortedMap<String, String> inForce(Optional<ConfigMap> map) {

@@ -37,7 +37,13 @@ public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernete
 
     @Override
     public ReconcileResult<R> reconcile(RedisCluster resource, Context<RedisCluster> context) {
-        return super.reconcile(workingCopy(resource, context), context);
+        RedisCluster cluster = workingCopy(resource, context);
+        return isHeldBack(cluster, context) ? ReconcileResult.noOperation(null) : super.reconcile(cluster, context);
+    }
+
+    /** Returns whether the object must not be applied yet. Unlike an unmet precondition, this never deletes the object. */
+    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
+        return false;
     }
 
     /** The SDK computes the desired object from the context's stored resource, not from the argument of {@link #reconcile}. */

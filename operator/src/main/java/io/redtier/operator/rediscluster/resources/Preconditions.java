@@ -1,20 +1,47 @@
 package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.workflow.Condition;
+import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
+import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.SourceStatus;
+import io.redtier.operator.Labels;
+import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.tls.TlsGap;
+import java.util.stream.Stream;
 
 /** Preconditions of Kubernetes objects that not every RedisCluster has. Stateless. */
 public final class Preconditions {
 
     private Preconditions() {}
+
+    /** Returns whether the RedisCluster has no Redis or sentinel pods, and has never served clients or copied a source. */
+    static boolean isNew(RedisCluster cluster, Context<RedisCluster> context) {
+        boolean hasServed = Ready.TYPE
+                        .findIn(ClusterSpec.conditions(cluster))
+                        .filter(ready -> !Ready.FORMING.matches(ready) && !Ready.READ_ONLY.matches(ready))
+                        .isPresent()
+                || Following.status(cluster).map(SourceStatus::getStartedAt).isPresent();
+        return !hasServed
+                && Stream.<HasMetadata>concat(
+                                ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class)).stream(),
+                                context.getSecondaryResourcesAsStream(Pod.class)
+                                        .filter(pod -> !pod.isMarkedForDeletion()))
+                        .map(object -> object.getMetadata().getLabels().get(Labels.COMPONENT))
+                        .noneMatch(component -> Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component));
+    }
 
     /** One that looks at the RedisCluster alone. */
     interface Precondition extends Condition<HasMetadata, RedisCluster> {
@@ -85,7 +112,20 @@ public final class Preconditions {
         public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
             return ExternalHost.service(cluster, context).isPresent()
                     && ExternalHost.of(cluster, context).isPresent()
-                    && Passwords.of(cluster, context).isPresent();
+                    && Passwords.of(cluster, context).isPresent()
+                    && (isPublished(cluster, context)
+                            || TlsGap.of(cluster, DesiredState.of(cluster, context).config().live())
+                                    .isEmpty());
+        }
+
+        /** External access that already works is kept and repaired, also while a change of TLS waits. */
+        private static boolean isPublished(RedisCluster cluster, Context<RedisCluster> context) {
+            return ExternallyReachable.TYPE.isTrueIn(ClusterSpec.conditions(cluster))
+                    || Stream.<HasMetadata>concat(
+                                    context.getSecondaryResourcesAsStream(Deployment.class),
+                                    context.getSecondaryResourcesAsStream(Secret.class))
+                            .anyMatch(object -> object.getMetadata().getName().equals(ClusterNames.external(cluster))
+                                    && object.hasOwnerReferenceFor(cluster));
         }
     }
 
@@ -130,8 +170,7 @@ public final class Preconditions {
 
         /** Whether the RedisCluster has its NetworkPolicy. */
         public static boolean isThere(RedisCluster cluster, Context<RedisCluster> context) {
-            return context.getSecondaryResources(NetworkPolicy.class).stream()
-                    .anyMatch(policy -> policy.getMetadata().getName().equals(ClusterNames.networkPolicy(cluster)));
+            return ClientNetworkPolicy.find(cluster, context).isPresent();
         }
     }
 }

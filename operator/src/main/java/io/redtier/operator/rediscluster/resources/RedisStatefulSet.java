@@ -60,6 +60,11 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     @Override
+    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
+        return NetworkIsolation.holdsFirstPods(cluster, context);
+    }
+
+    @Override
     protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
         DesiredState state = DesiredState.of(cluster, context);
         return DataClaims.keep(

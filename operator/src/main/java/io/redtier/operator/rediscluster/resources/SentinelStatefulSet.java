@@ -52,6 +52,11 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     @Override
+    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
+        return NetworkIsolation.holdsFirstPods(cluster, context);
+    }
+
+    @Override
     protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
         Optional<String> certificate =
                 TlsDirectives.areOn(DesiredState.of(cluster, context).config().live())

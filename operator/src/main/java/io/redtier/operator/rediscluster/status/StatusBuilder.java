@@ -78,7 +78,8 @@ final class StatusBuilder {
         conditions.replaceAll(condition -> ClusterConditions.unlessLowered(condition, more));
         conditions.replaceAll(condition -> SourceConditions.adapt(condition, cluster, found, now));
         conditions.replaceAll(condition -> UnconfiguredNodes.adapt(condition, cluster, found.nodes(), unconfigured));
-        conditions.addAll(more);
+        conditions.replaceAll(condition -> PendingTls.adapt(condition, more));
+        more.stream().filter(condition -> !PendingTls.isReport(condition)).forEach(conditions::add);
         ClusterConditions.volumesDurable(cluster, found).ifPresent(conditions::add);
         if (!doubts.isEmpty()) {
             conditions.add(DoubtfulValues.CORRECT_THE_SPEC.with(String.join("; ", doubts)));
