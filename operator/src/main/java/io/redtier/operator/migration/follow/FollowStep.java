@@ -210,6 +210,7 @@ public final class FollowStep {
                 relays.stop(cluster, context);
                 throw e;
             }
+            relays.restrict(cluster, records.get().shards(), context);
             // The checks wait for a source that is gone, which would delay a forced promotion.
             Optional<SourceCheck> check =
                     isStarted() && cluster.getSpec().getSource().getPromote() != null && status.getCopiedAt() != null

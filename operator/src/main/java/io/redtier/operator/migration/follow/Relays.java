@@ -20,6 +20,8 @@ import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.resources.ClientNetworkPolicy;
+import io.redtier.operator.rediscluster.resources.NetworkIsolation;
 import io.redtier.operator.status.ServerRefusal;
 import io.redtier.relay.api.RelayClient;
 import io.redtier.relay.api.RelayConfig;
@@ -60,18 +62,42 @@ final class Relays {
 
     /** Applies the objects other than the Service. */
     void applyRelay(RedisCluster cluster, RelayConfig config, Context<RedisCluster> context) {
+        if (NetworkIsolation.isMissing(cluster, context) && !exists(cluster, context)) {
+            throw new FollowException(
+                    SourceFollowing.APPLY_REFUSED,
+                    "the relay does not start until the NetworkPolicy " + ClusterNames.networkPolicy(cluster)
+                            + " exists; see the condition NetworkIsolated");
+        }
         apply(Secret.class, RelayObjects.secret(cluster, config), cluster, context);
-        cached(NetworkPolicy.class, ClusterNames.networkPolicy(cluster), cluster, context)
-                .ifPresentOrElse(
-                        nodes -> apply(
-                                NetworkPolicy.class,
-                                RelayObjects.networkPolicy(
-                                        cluster, config.shards().size(), nodes),
-                                cluster,
-                                context),
-                        () -> remove(NetworkPolicy.class, cluster, context));
+        applyPolicy(cluster, config.shards().size(), context);
         boolean tls = config.target().certificateDirectory() != null;
         apply(Deployment.class, RelayObjects.deployment(cluster, tls, settings, limits.get(cluster)), cluster, context);
+    }
+
+    /** Updates the NetworkPolicy of an existing relay, so that a problem with the source does not keep it open. */
+    void restrict(RedisCluster cluster, int shards, Context<RedisCluster> context) {
+        try {
+            if (exists(cluster, context)) {
+                applyPolicy(cluster, shards, context);
+            }
+        } catch (FollowException e) {
+            // applyRelay reports the same failure.
+        }
+    }
+
+    private static boolean exists(RedisCluster cluster, Context<RedisCluster> context) {
+        return cached(Deployment.class, ClusterNames.relay(cluster), cluster, context).isPresent()
+                || cached(Secret.class, ClusterNames.relay(cluster), cluster, context).isPresent();
+    }
+
+    /** The relay keeps its NetworkPolicy while the Redis nodes should have one. */
+    private void applyPolicy(RedisCluster cluster, int shards, Context<RedisCluster> context) {
+        Optional<NetworkPolicy> nodes = ClientNetworkPolicy.find(cluster, context);
+        if (nodes.isPresent()) {
+            apply(NetworkPolicy.class, RelayObjects.networkPolicy(cluster, shards, nodes.get()), cluster, context);
+        } else if (!NetworkIsolation.isWanted(cluster, false)) {
+            remove(NetworkPolicy.class, cluster, context);
+        }
     }
 
     /** Returns the configuration in the relay's Secret; empty if there is none, or it is invalid. */
