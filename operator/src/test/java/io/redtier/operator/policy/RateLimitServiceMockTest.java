@@ -143,6 +143,23 @@ class RateLimitServiceMockTest {
         });
     }
 
+    @Test
+    void anInvalidPolicyDoesNotKeepTheFormerGatewayOfAnotherPolicyAllowed() {
+        RouteObjects shop = namespace("edge-narrowed");
+        shop.ingress("a", "a.example");
+        shop.ingress("b", "b.example");
+        shop.policy("first", ingressRef("a"), PROXY);
+        shop.policy("second", ingressRef("b"), PROXY);
+        shop.document(published -> assertThat(published.limits()).hasSize(2));
+        shop.policy("first", ingressRef("a"), "10.0.0.0/40");
+        shop.condition("first", "Accepted", "Invalid");
+
+        world.edit(shop.policy("second"), policy -> policy.getSpec().getGateway().getPods().get(0).setNamespace("third"));
+
+        world.eventually("the new gateway may call", () -> assertThat(callers(shop)).contains("third"));
+        assertThat(callers(shop)).containsOnly("first", "third");
+    }
+
     private static List<String> callers(RouteObjects objects) {
         NetworkPolicy policy = objects.object(NetworkPolicy.class).get();
         assertThat(policy).isNotNull();

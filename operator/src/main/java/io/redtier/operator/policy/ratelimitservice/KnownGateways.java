@@ -53,6 +53,10 @@ record KnownGateways(Map<String, List<NetworkPolicyPeer>> policies) {
         }
     }
 
+    boolean includes(List<Policy> others) {
+        return others.stream().allMatch(policy -> policies.containsKey(policy.id().name()));
+    }
+
     ObjectMeta addTo(ObjectMeta metadata) {
         return new ObjectMetaBuilder(metadata)
                 .addToAnnotations(ANNOTATION, JSON.valueToTree(policies).toString())

@@ -67,7 +67,9 @@ public class RateLimitServices {
         try {
             NetworkPolicy current = find(NetworkPolicy.class, namespace);
             KnownGateways gateways = KnownGateways.of(all, current);
-            apply(ServiceNetworking.networkPolicy(gateways.addTo(metadata), gateways.addTo(settings), current));
+            // An invalid policy whose gateways are known must not keep the former gateways of other policies allowed.
+            apply(ServiceNetworking.networkPolicy(
+                    gateways.addTo(metadata), gateways.addTo(settings), gateways.includes(owners) ? null : current));
             write(ServiceNetworking.service(new ObjectMetaBuilder(metadata)
                     .withOwnerReferences(List.of())
                     .build()));
