@@ -52,6 +52,8 @@ public interface EventReasons {
         EventReason USERS_CHANGED = normal(
                 "UsersChanged", "ACL users were created, changed or deleted. An ExternalRedis also gets this Event.");
         EventReason PASSWORDS_ROTATED = normal("PasswordsRotated", "The operator rotated passwords.");
+        EventReason CONNECTIONS_CLOSED = normal(
+                "ConnectionsClosed", "The previous passwords have expired, and the operator closed their users' connections.");
         EventReason ADOPTED = normal("Adopted", "The RedisCluster adopted objects that had no owner.");
         EventReason REQUEST_IGNORED = warning(
                 "RequestIgnored",

@@ -30,8 +30,11 @@ public interface SharedConditions {
     interface SupportEnded {
         ConditionType TYPE = badIfTrue(
                 "EndOfSupport",
-                "Present while a Redis node of a RedisCluster or ExternalRedis runs a version that [no longer gets security fixes](versions.md#redis-and-valkey). The condition is only a warning.");
+                "Present while a Redis node of a RedisCluster or ExternalRedis runs a version that [no longer gets security fixes](versions.md#redis-and-valkey), or a shared RedisCluster runs one with known Lua vulnerabilities. The condition is only a warning.");
         Reason NO_SECURITY_FIXES = TYPE.problem("NoSecurityFixes", "The message names the version. Upgrade Redis.");
+        Reason VULNERABLE_LUA = TYPE.problem(
+                "VulnerableLua",
+                "The RedisCluster allows other namespaces, and a script can take over its server. Upgrade to a [version with the fixes](versions.md#versions-for-a-shared-redis).");
     }
 
     interface Stalled {

@@ -72,7 +72,9 @@ public class AuthSpec {
 
     @JsonPropertyDescription(
             "Whether the user for apps may run RESTORE, which Spring Session and Redisson need to rename keys in Cluster"
-                    + " mode. A crafted payload can crash or take over the server. Default: false.")
+                    + " mode, and whether that user and workloads may run BF.LOADCHUNK and CF.LOADCHUNK. A crafted payload can"
+                    + " crash or take over the server. Default: false, but a RedisCluster that was created before 1.3.0"
+                    + " keeps the LOADCHUNK commands.")
     private Boolean allowRestore;
 
     /** Returns whether the user default has the permissions of apps. */

@@ -41,4 +41,10 @@ public class RotationSpec {
             message = "use a duration from 5m (the time for all pods to receive the new password) to 720h, such as 1h")
     @Default("1h")
     private String overlap;
+
+    @JsonPropertyDescription(
+            "Whether the operator closes the connections of all users except those of spec.auth.users when the overlap"
+                    + " ends, so that a leaked password loses its access. Commands in progress fail, and clients must"
+                    + " reconnect with the new password. Default: false.")
+    private Boolean closeConnections;
 }
