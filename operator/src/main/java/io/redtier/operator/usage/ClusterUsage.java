@@ -30,8 +30,9 @@ public record ClusterUsage(
      *
      * @param maxBytes 0 if there is no limit
      * @param fullest the highest ratio of used memory to the limit on any primary
+     * @param otherDatabases whether keys outside database 0, which are not sampled, use some of the memory
      */
-    public record Memory(long usedBytes, long maxBytes, double fullest) {}
+    public record Memory(long usedBytes, long maxBytes, double fullest, boolean otherDatabases) {}
 
     /** What the server allows the operator to find out, in ascending order. */
     public enum Detail {
@@ -42,7 +43,7 @@ public record ClusterUsage(
 
     /** Returns the result for a server that does not allow a scan. */
     static ClusterUsage rejected(Instant now) {
-        return new ClusterUsage(now, Map.of(), Map.of(), new Memory(0, 0, 0), Detail.NOTHING, false, List.of(), 0);
+        return new ClusterUsage(now, Map.of(), Map.of(), new Memory(0, 0, 0, false), Detail.NOTHING, false, List.of(), 0);
     }
 
     /** Adds the estimates of another shard. */
@@ -61,7 +62,8 @@ public record ClusterUsage(
                 new Memory(
                         memory.usedBytes + other.memory.usedBytes,
                         memory.maxBytes + other.memory.maxBytes,
-                        Math.max(memory.fullest, other.memory.fullest)),
+                        Math.max(memory.fullest, other.memory.fullest),
+                        memory.otherDatabases || other.memory.otherDatabases),
                 isSized() ? other.detail : detail,
                 representative && other.representative,
                 List.of(),

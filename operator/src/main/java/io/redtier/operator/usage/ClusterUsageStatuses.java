@@ -34,7 +34,7 @@ final class ClusterUsageStatuses {
      */
     static ClusterUsageStatus of(
             ClusterUsage usage, Map<String, Long> budgets, ClusterUsageStatus before, Instant now) {
-        if (usage.total().keys() == 0 && budgets.isEmpty() && usage.detail() != ClusterUsage.Detail.NOTHING) {
+        if (usage.total().keys() == 0 && budgets.isEmpty() && !usage.memory().otherDatabases() && usage.detail() != ClusterUsage.Detail.NOTHING) {
             return null;
         }
         ClusterUsageStatus status = new ClusterUsageStatus();
@@ -82,6 +82,16 @@ final class ClusterUsageStatuses {
     }
 
     private static String problem(ClusterUsage usage) {
+        String sampling = samplingProblem(usage);
+        if (!usage.memory().otherDatabases()) {
+            return sampling;
+        }
+        return (sampling == null ? "" : sampling + "; ")
+                + "keys outside database 0 use memory, but count for no namespace or budget; find their databases with"
+                + " INFO keyspace, and move or delete the keys that belong to workloads";
+    }
+
+    private static String samplingProblem(ClusterUsage usage) {
         return switch (usage.detail()) {
             case NOTHING -> "keys cannot be sampled: allow the operator's user to run INFO, DBSIZE and SCAN";
             case COUNTS -> "only keys are counted, because the server does not allow MEMORY USAGE on all keys";

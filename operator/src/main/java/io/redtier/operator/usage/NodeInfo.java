@@ -8,9 +8,10 @@ import io.redtier.runtime.protocol.InfoReply;
  * @param runId changes when the server restarts
  * @param dataBytes memory without buffers and other overhead
  * @param removedKeys how many keys have expired or were evicted
+ * @param otherDatabases whether a database other than 0 has keys
  */
 record NodeInfo(
-        String runId, boolean sharded, long keys, long usedBytes, long maxBytes, long dataBytes, long removedKeys) {
+        String runId, boolean sharded, long keys, long usedBytes, long maxBytes, long dataBytes, long removedKeys, boolean otherDatabases) {
 
     /** The memory of an idle node varies by this much, because of its clients. */
     private static final long IDLE_VARIATION = 256 << 10;
@@ -23,7 +24,8 @@ record NodeInfo(
                 plausible(info.usedBytes()),
                 plausible(info.number("maxmemory")),
                 plausible(info.number("used_memory_dataset")),
-                plausible(info.number("expired_keys") + info.number("evicted_keys")));
+                plausible(info.number("expired_keys") + info.number("evicted_keys")),
+                info.databases().tailMap(1).values().stream().anyMatch(count -> count > 0));
     }
 
     /** The values of many Redis nodes are added up, which must not overflow. */

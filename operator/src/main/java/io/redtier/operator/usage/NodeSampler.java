@@ -148,7 +148,8 @@ public final class NodeSampler {
                 new ClusterUsage.Memory(
                         info.usedBytes(),
                         info.maxBytes(),
-                        info.maxBytes() == 0 ? 0 : (double) info.usedBytes() / info.maxBytes()),
+                        info.maxBytes() == 0 ? 0 : (double) info.usedBytes() / info.maxBytes(),
+                        info.otherDatabases()),
                 sized ? ClusterUsage.Detail.SIZES : ClusterUsage.Detail.COUNTS,
                 estimator.isRepresentative(),
                 List.of(),

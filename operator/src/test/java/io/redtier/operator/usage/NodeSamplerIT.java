@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisProcess;
 import io.redtier.testredis.ServerLine;
@@ -21,6 +22,7 @@ import io.redtier.testredis.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +61,20 @@ class NodeSamplerIT {
             redis.close();
             server.close();
         }
+    }
+
+    @Test
+    void reportsKeysOutsideDatabaseZero() throws InterruptedException {
+        start(ServerLine.REDIS_7_0);
+        redis.set("ads:banners:1", "x");
+        ClusterUsageStatus before = ClusterUsageStatuses.of(round(), Map.of(), null, START);
+        assertThat(before.getProblem()).isNull();
+
+        redis.move("ads:banners:1", 3);
+
+        assertThat(ClusterUsageStatuses.of(round(), Map.of(), before, START))
+                .isNotNull()
+                .satisfies(status -> assertThat(status.getProblem()).startsWith("keys outside database 0"));
     }
 
     @Test

@@ -37,7 +37,7 @@ final class Usages {
                 START.plusSeconds(second),
                 owners,
                 Map.of(ADS, List.of(new SizedKey("ads:banners:{1}", 1024))),
-                new ClusterUsage.Memory(Math.round(full * 1000 * MIB), 1000 * MIB, full),
+                new ClusterUsage.Memory(Math.round(full * 1000 * MIB), 1000 * MIB, full, false),
                 ClusterUsage.Detail.SIZES,
                 representative,
                 List.of(),
