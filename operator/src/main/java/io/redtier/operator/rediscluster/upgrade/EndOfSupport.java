@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.upgrade;
 
 import io.redtier.crds.conditions.SharedConditions.SupportEnded;
 import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -36,6 +37,17 @@ public final class EndOfSupport {
     private static final List<String> RECOMMENDED = List.of("Redis 8.8", "Valkey 9.1");
 
     private EndOfSupport() {}
+
+    /** Returns the condition of a RedisCluster, which also reports {@link LuaVulnerabilities}. */
+    public static Optional<StatusCondition> ofCluster(RedisClusterSpec spec, Collection<String> servers, Instant now) {
+        Optional<StatusCondition> ended = condition(servers, now);
+        return LuaVulnerabilities.problem(spec, servers)
+                .map(problem -> ended.isPresent()
+                        ? SupportEnded.NO_SECURITY_FIXES.with(ended.get().message() + "; " + problem)
+                        : SupportEnded.VULNERABLE_LUA.with(
+                                problem + "; set spec.version or spec.image to the latest patch release"))
+                .or(() -> ended);
+    }
 
     /**
      * Returns the condition if one of the servers is past its end of support.

@@ -3,6 +3,10 @@ package io.redtier.operator.rediscluster.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.rediscluster.AccessSpec;
+import io.redtier.crds.rediscluster.AllowedNamespaces;
+import io.redtier.crds.rediscluster.NamespacesFrom;
+import io.redtier.crds.rediscluster.RedisClusterSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +32,30 @@ class EndOfSupportTest {
     })
     void warnsFromTheDayOnWhichSupportEnds(String server, String day, boolean warns) {
         assertThat(message(day, server).isPresent()).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Redis 7.0.15, All, NoSecurityFixes",
+        "Redis 7.0.15, Same,",
+        "Redis 7.2.10, Selector, VulnerableLua",
+        "Redis 7.2.11, All,",
+        "Redis 8.2.1, All, VulnerableLua",
+        "Redis 8.2.10, All,",
+        "Redis 8.8.0, All,",
+        "Valkey 8.0.5, All, VulnerableLua",
+        "Valkey 8.1.4, All,"
+    })
+    void warnsOfLuaVulnerabilitiesOnlyOnASharedRedisCluster(String server, NamespacesFrom from, String reason) {
+        RedisClusterSpec spec = new RedisClusterSpec();
+        spec.setAccess(new AccessSpec());
+        spec.getAccess().setAllowedNamespaces(new AllowedNamespaces());
+        spec.getAccess().getAllowedNamespaces().setFrom(from);
+
+        assertThat(EndOfSupport.ofCluster(spec, List.of(server), Instant.parse("2027-01-01T00:00:00Z"))
+                        .filter(condition -> condition.message().contains("CVE-2025-49844"))
+                        .map(StatusCondition::reason))
+                .isEqualTo(Optional.ofNullable(reason));
     }
 
     @Test
