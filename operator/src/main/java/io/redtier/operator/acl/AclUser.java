@@ -46,6 +46,11 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
                         Stream.concat(Stream.of(SECOND + hash), rules.stream()).toList());
     }
 
+    /** Returns this user with only its current password. */
+    public AclUser withoutSecondPassword() {
+        return new AclUser(name, passwordHash, rules.stream().filter(rule -> !rule.startsWith(SECOND)).toList());
+    }
+
     /** Returns this user with the permission for further commands. */
     public AclUser allowing(List<String> commands) {
         return new AclUser(

@@ -95,18 +95,22 @@ public final class ClientUser {
     }
 
     /** Returns the user for a server that has these optional commands. */
-    public static AclUser on(Collection<String> available, AclUser user) {
-        return user.allowing(OPTIONAL.stream().filter(available::contains).toList());
+    public static AclUser on(Collection<String> available, AclUser user, boolean loadsDumps) {
+        // Omitting a command is not enough, because +@write may include it.
+        Stream<String> optional = OPTIONAL.stream()
+                .filter(available::contains)
+                .map(command -> ((loadsDumps || !WorkloadCommands.loadsDumps(command) ? "+" : "-") + command).intern());
+        return new AclUser(user.name(), user.passwordHash(), Stream.concat(user.rules().stream(), optional).toList());
     }
 
-    /** Returns the optional commands that the user may run according to a configuration file. */
+    /** Returns the optional commands for which the user has a rule in a configuration file. */
     public static Set<String> optionalCommandsIn(String file) {
         Set<String> rules = file.lines()
                 .filter(line -> line.startsWith("user " + NAME + " "))
                 .flatMap(line -> Stream.of(line.split(" ")))
                 .collect(Collectors.toSet());
         return OPTIONAL.stream()
-                .filter(command -> rules.contains("+" + command))
+                .filter(command -> rules.contains("+" + command) || rules.contains("-" + command))
                 .collect(Collectors.toSet());
     }
 }

@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * @param at when it was; empty when there was none
  * @param asked what a person had written to ask for it; each other text asks for another one
  * @param previous hashes of the passwords that still work, by user
+ * @param connectionsClosed whether the connections were closed after the previous passwords expired
  */
-public record PasswordRotation(Optional<Instant> at, String asked, Map<String, String> previous) {
+public record PasswordRotation(Optional<Instant> at, String asked, Map<String, String> previous, boolean connectionsClosed) {
 
     /** On a RedisCluster: any text that was not there before makes the operator replace all passwords. */
     public static final String ANNOTATION = "redtier.io/rotate-passwords";
@@ -24,6 +25,22 @@ public record PasswordRotation(Optional<Instant> at, String asked, Map<String, S
     public static final String KEY = "rotation";
 
     public static final Duration USUAL_OVERLAP = Duration.ofHours(1);
+
+    private static final String CLOSED = "connections-closed";
+
+    /** Creates a rotation whose connections are still open. */
+    public PasswordRotation(Optional<Instant> at, String asked, Map<String, String> previous) {
+        this(at, asked, previous, false);
+    }
+
+    /** Returns whether there was a rotation, and its previous passwords have expired. */
+    public boolean isOverlapOver() {
+        return at.isPresent() && previous.isEmpty();
+    }
+
+    public PasswordRotation withConnectionsClosed() {
+        return new PasswordRotation(at, asked, Map.of(), true);
+    }
 
     /** What a person has written on {@code cluster}, on one line. */
     public static String asked(HasMetadata cluster) {
@@ -69,6 +86,9 @@ public record PasswordRotation(Optional<Instant> at, String asked, Map<String, S
         text.append(asked).append('\n');
         previous.forEach(
                 (user, hash) -> text.append(user).append(' ').append(hash).append('\n'));
+        if (connectionsClosed) {
+            text.append(CLOSED).append('\n');
+        }
         return text.toString();
     }
 
@@ -85,6 +105,7 @@ public record PasswordRotation(Optional<Instant> at, String asked, Map<String, S
         return new PasswordRotation(
                 lines[0].isEmpty() ? Optional.empty() : Optional.of(Instant.parse(lines[0])),
                 lines.length > 1 ? lines[1] : "",
-                previous);
+                previous,
+                text.lines().skip(2).anyMatch(CLOSED::equals));
     }
 }

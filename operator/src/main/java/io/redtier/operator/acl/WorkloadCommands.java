@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The commands that the user of a workload may run, one by one: a category would also let in what a later server adds
  * to it, such as the CLUSTERSCAN of Valkey 9.1, which lists the keys of everybody. Each of these touches only keys and
- * channels that it names, which are checked, or tells nothing of others. Pure.
+ * channels that it names, which are checked, or tells nothing of others; see also {@link MultiKeyCommands}. Pure.
  */
 public final class WorkloadCommands {
 
@@ -108,8 +108,26 @@ public final class WorkloadCommands {
     /** The user of a workload as a server is to have it, with what this one has beyond others. */
     public static AclUser on(Collection<String> having, AclUser user) {
         List<String> rules = new ArrayList<>(user.rules());
-        SOMEWHERE.stream().filter(having::contains).forEach(command -> rules.add(("+" + command).intern()));
+        SOMEWHERE.stream().filter(command -> isAllowed(command, having)).forEach(command -> rules.add(("+" + command).intern()));
         return new AclUser(user.name(), user.passwordHash(), rules);
+    }
+
+    /** Returns an earlier line of a configuration file without the commands that its workload may no longer run. */
+    public static String limitedTo(Collection<String> having, String line) {
+        return WorkloadUser.isLine(line)
+                ? Stream.of(line.split(" "))
+                        .filter(word -> !isNotEverywhere(word) || isAllowed(word.substring(1), having))
+                        .collect(Collectors.joining(" "))
+                : line;
+    }
+
+    /** Returns whether a command parses raw dumps, as RESTORE does. */
+    public static boolean loadsDumps(String command) {
+        return command.endsWith(".loadchunk");
+    }
+
+    private static boolean isAllowed(String command, Collection<String> having) {
+        return having.contains(command) && MultiKeyCommands.isIsolated(command, having);
     }
 
     /** Those of the commands that not every server has which some user of a configuration file may run. */
@@ -128,11 +146,7 @@ public final class WorkloadCommands {
      * taken by the same servers, as long as these know all commands.
      */
     public static String everywhere(String line) {
-        return WorkloadUser.isLine(line)
-                ? Stream.of(line.split(" "))
-                        .filter(word -> !isNotEverywhere(word))
-                        .collect(Collectors.joining(" "))
-                : line;
+        return limitedTo(Set.of(), line);
     }
 
     private static boolean isNotEverywhere(String word) {

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** What people type at a cluster, with the kubectl and helm that {@code ./redtier test} brings. */
-record Shell(EmbeddedCluster cluster, Path folder) {
+public record Shell(EmbeddedCluster cluster, Path folder) {
 
     private static final int MINUTES = 10;
 
     /** Where they are; empty if that command has never run here. */
-    static Optional<Path> tools() {
+    public static Optional<Path> tools() {
         return Optional.of(Path.of(Optional.ofNullable(System.getenv("REDTIER_STATE"))
                                 .orElse("../.redtier"))
                         .resolve("tools")
@@ -29,7 +29,7 @@ record Shell(EmbeddedCluster cluster, Path folder) {
     }
 
     /** Fails with the output unless every command succeeds; returns it. */
-    String run(String script) {
+    public String run(String script) {
         try {
             Path output = Files.createTempFile(folder, "output", ".txt");
             ProcessBuilder builder = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script)

@@ -70,6 +70,7 @@ class ExternalRedisIT {
                         .endpoints())
                 .containsExactly(redis.host() + ":6379");
         String user = app.binding().get("username");
+        String password = app.binding().get("password");
         assertThat(user).startsWith("redtier-app.external-own.deployment.catalog.x");
         assertThat(app.status().getWorkloadLogins()).isEqualTo(WorkloadLogins.Own);
         app.assertEnforced(directory);
@@ -87,8 +88,10 @@ class ExternalRedisIT {
                 .delete();
         eventually("the user goes with the last policy", () -> assertThat(users(redis))
                 .containsExactlyInAnyOrder("default", "somebody"));
+        eventually("the binding Secret is deleted", () -> assertThat(app.binding()).isEmpty());
 
         app.limit();
+        eventually("the password is new", () -> assertThat(app.binding().get("password")).isNotNull().isNotEqualTo(password));
         eventually("it comes back with the next one", () -> assertThat(users(redis))
                 .hasSize(3));
         app.client().resources(ExternalRedis.class).inNamespace(app.namespace()).delete();

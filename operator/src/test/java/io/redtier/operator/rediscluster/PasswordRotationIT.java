@@ -10,6 +10,7 @@ import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.testredis.Slow;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +30,28 @@ class PasswordRotationIT {
     @AfterEach
     void theOperatorDoesOnlyWhatItsChartGrants() {
         ChartRights.assertSufficient(kubernetes);
+    }
+
+    @Test
+    void aRotationWaitsUntilItsPasswordsCanBeStored() {
+        String spec = "mode: Standalone\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi}\n";
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "rotation-blocked", spec)) {
+            shop.awaitHealthy();
+            var auth = shop.client().secrets().inNamespace(shop.namespace()).withName("shop-auth");
+            Map<String, String> before = auth.get().getData();
+            for (String missing : List.of("first-account", "second-account")) {
+                shop.apply(spec + "podTemplate: {spec: {serviceAccountName: " + missing + "}}");
+                await("the spec is blocked")
+                        .atMost(ClusterUnderTest.PATIENCE)
+                        .until(() -> shop.condition("ConfigurationApplied").orElseThrow().getMessage().contains(missing));
+                shop.annotate("redtier.io/rotate-passwords", "leak");
+            }
+            assertThat(auth.get().getData()).isEqualTo(before);
+
+            shop.apply(spec);
+
+            shop.awaitEvents("PasswordsRotated");
+        }
     }
 
     @Test

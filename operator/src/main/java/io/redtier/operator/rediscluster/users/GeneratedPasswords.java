@@ -63,13 +63,21 @@ final class GeneratedPasswords {
                 .orElseGet(() -> PasswordRotation.none(users == null ? PasswordRotation.asked(cluster) : ""));
     }
 
+    /** Records in the last rotation that its connections were closed. */
+    void note(OldConnections connections) {
+        if (connections.areClosedAfter(rotation)) {
+            rotation = rotation.withConnectionsClosed();
+        }
+    }
+
     /**
      * Replaces them when that is due; the previous ones work for a while.
      *
      * @param defaultPassword of the default user; another one is seen in the next reconciliation
+     * @param blocked whether new passwords cannot be stored; previous passwords still expire
      * @return what people are told; empty when it was not due
      */
-    Optional<String> rotate(RedisCluster cluster, String defaultPassword, Instant time, Context<RedisCluster> context) {
+    Optional<String> rotate(RedisCluster cluster, String defaultPassword, boolean blocked, Instant time, Context<RedisCluster> context) {
         Instant now = time.truncatedTo(ChronoUnit.SECONDS);
         Optional<RotationSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getAuth().getRotation());
@@ -81,7 +89,7 @@ final class GeneratedPasswords {
         }
         String asked = PasswordRotation.asked(cluster);
         Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());
-        if (!rotation.isDue(asked, spec.map(RotationSpec::getEvery).map(Durations::parse), created, now)) {
+        if (blocked || !rotation.isDue(asked, spec.map(RotationSpec::getEvery).map(Durations::parse), created, now)) {
             return Optional.empty();
         }
         Map<String, String> previous = new TreeMap<>();
@@ -97,6 +105,6 @@ final class GeneratedPasswords {
             Passwords.replace(cluster, RandomPassword.next(), context);
         }
         return Optional.of(
-                "all generated passwords were rotated; the previous passwords work until " + now.plus(overlap));
+                "all generated passwords were rotated; the previous passwords work for new connections until " + now.plus(overlap));
     }
 }

@@ -126,6 +126,10 @@ public class NodeUsers {
         });
     }
 
+    Disconnector disconnector(ClusterCredentials credentials) {
+        return new Disconnector(connections, parallelCalls, credentials);
+    }
+
     private static boolean hasAll(UserPlan plan, PodRef pod, AclCache memory, ObservedNodeConfig readings) {
         Optional<Set<String>> commands = memory.commands(pod.uid());
         return commands.isPresent()

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param defaultHash hash of the administrator's password; empty while that is not known
  * @param previous hashes of passwords that work beside the new ones for a while, by user; not those of workloads
  * @param restrictedHash the first password hash of the {@link RestrictedDefaultUser}; empty if default is the administrator
+ * @param loadsDumps whether apps and workloads may run the LOADCHUNK commands
  */
 public record UserPlan(
         InternalPasswords internal,
@@ -36,7 +37,8 @@ public record UserPlan(
         List<AclUser> workloads,
         String defaultHash,
         Map<String, String> previous,
-        Optional<String> restrictedHash) {
+        Optional<String> restrictedHash,
+        boolean loadsDumps) {
 
     /** Creates a plan whose administrator is the user default. */
     public UserPlan(
@@ -45,7 +47,7 @@ public record UserPlan(
             List<AclUser> workloads,
             String defaultHash,
             Map<String, String> previous) {
-        this(internal, given, workloads, defaultHash, previous, Optional.empty());
+        this(internal, given, workloads, defaultHash, previous, Optional.empty(), true);
     }
 
     /**
@@ -84,11 +86,18 @@ public record UserPlan(
     public Users onDataNodes(Set<String> commands) {
         List<AclUser> users = new ArrayList<>(InternalUsers.onDataNodes(internal));
         users.addAll(given.users());
+        Set<String> allowed = ofWorkloads(commands);
         workloads.forEach(user -> users.add(
                 user.name().equals(ClientUser.NAME)
-                        ? ClientUser.on(commands, user)
-                        : WorkloadCommands.on(commands, user)));
+                        ? ClientUser.on(commands, user, loadsDumps)
+                        : WorkloadCommands.on(allowed, user)));
         return complete(users);
+    }
+
+    private Set<String> ofWorkloads(Set<String> commands) {
+        return commands.stream()
+                .filter(command -> loadsDumps || !WorkloadCommands.loadsDumps(command))
+                .collect(Collectors.toSet());
     }
 
     /** The users of sentinels. Every client may ask them who the primary is. */
@@ -157,7 +166,9 @@ public record UserPlan(
         Stream<String> decided = onDataNodes(commands).users().stream()
                 .map(user -> certain.contains(user.name()) || proven.test(WorkloadCommands.everywhere(user.line()))
                         ? user.line()
-                        : linesBefore.get(user.name()));
+                        : Optional.ofNullable(linesBefore.get(user.name()))
+                                .map(line -> WorkloadCommands.limitedTo(ofWorkloads(commands), line))
+                                .orElse(null));
         Stream<String> undecided = given.undecided().stream().sorted().map(linesBefore::get);
         StringBuilder file = new StringBuilder();
         int room = MOST_OF_A_SECRET - sentinelsFile().length();

@@ -11,8 +11,6 @@ import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.PasswordRotation;
-import io.redtier.operator.acl.UserSecret;
-import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -31,7 +29,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +73,7 @@ public class UserReconciliation {
      * @param clientPassword of the user for apps
      * @param defaultPassword of the default user, to be remembered; empty while that is not known
      * @param rotation the last one
+     * @param deniesDumps the default of {@link DumpCommands}
      */
     public record Files(
             InternalPasswords passwords,
@@ -83,7 +81,8 @@ public class UserReconciliation {
             String sentinels,
             String clientPassword,
             Optional<String> defaultPassword,
-            PasswordRotation rotation) {
+            PasswordRotation rotation,
+            boolean deniesDumps) {
 
         @Override
         public String toString() {
@@ -95,6 +94,8 @@ public class UserReconciliation {
     private static final class State {
         private final AclCache memory = new AclCache();
         private final GeneratedPasswords passwords = new GeneratedPasswords();
+        private final DumpCommands dumps = new DumpCommands();
+        private final OldConnections oldConnections = new OldConnections();
         private StartFiles files;
         private Look last;
     }
@@ -119,18 +120,21 @@ public class UserReconciliation {
      * Finds out who is to be able to log in, and keeps it for the rest of this reconciliation.
      *
      * @param acts whether this operator may change anything
+     * @param blocked whether an error keeps the Secrets from being written
      */
-    public void prepare(RedisCluster cluster, boolean acts, Context<RedisCluster> context) {
+    public void prepare(RedisCluster cluster, boolean acts, boolean blocked, Context<RedisCluster> context) {
         if (!ClusterSpec.hasPassword(cluster)) {
             return; // anybody may
         }
         State state = state(cluster);
         Secret own = Passwords.owned(ClusterNames.usersSecret(cluster), context).orElse(null);
+        state.dumps.read(own);
         state.passwords.read(cluster, context);
+        state.passwords.note(state.oldConnections);
         Optional<String> defaultPassword = Passwords.of(cluster, context);
         if (acts && defaultPassword.isPresent() && !ClusterSpec.isPaused(cluster)) {
             state.passwords
-                    .rotate(cluster, defaultPassword.get(), clock.instant(), context)
+                    .rotate(cluster, defaultPassword.get(), blocked, clock.instant(), context)
                     .ifPresent(message -> recorder.record(cluster, ClusterEvent.PASSWORDS_ROTATED, message));
         }
         SpecUsers given = SpecUsers.read(cluster, name -> secrets.get(cluster, name));
@@ -144,10 +148,11 @@ public class UserReconciliation {
         UserPlan plan = new UserPlan(
                 state.passwords.internal(),
                 given,
-                Stream.concat(Stream.of(client), workloads(cluster, context)).toList(),
+                Stream.concat(Stream.of(client), WorkloadSecrets.users(cluster, state.passwords.rotation(), context)).toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
                 state.passwords.rotation().previous(),
-                restrictedHash(cluster, client, before, context));
+                restrictedHash(cluster, client, before, context),
+                state.dumps.areAllowed(cluster.getSpec().getAuth()));
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         state.memory.keep(pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()));
         state.files = StartFiles.of(
@@ -162,7 +167,8 @@ public class UserReconciliation {
                 state.files.sentinels(),
                 state.passwords.client(),
                 defaultPassword,
-                state.passwords.rotation());
+                state.passwords.rotation(),
+                state.dumps.areDeniedByDefault());
         context.managedWorkflowAndDependentResourceContext().put(FILES, files);
         context.managedWorkflowAndDependentResourceContext().put(PLAN, plan);
     }
@@ -248,9 +254,14 @@ public class UserReconciliation {
                 credentials,
                 state.memory,
                 readings,
-                user -> isGone(user, cluster, context));
+                user -> WorkloadSecrets.isGone(user, cluster, context));
         state.last = new Look(plan.get(), pods, results, clock.instant());
         UserReport.told(results).ifPresent(message -> recorder.record(cluster, ClusterEvent.USERS_CHANGED, message));
+        if (OldConnections.areDue(cluster, state.passwords.rotation())) {
+            state.oldConnections
+                    .close(state.passwords.rotation(), plan.get(), pods, results, nodes.disconnector(credentials))
+                    .ifPresent(message -> recorder.record(cluster, ClusterEvent.CONNECTIONS_CLOSED, message));
+        }
     }
 
     /** The condition of the users, to be called after {@link #apply}; empty when anybody may log in. */
@@ -270,30 +281,5 @@ public class UserReconciliation {
 
     private State state(RedisCluster cluster) {
         return states.computeIfAbsent(cluster.getMetadata().getUid(), uid -> new State());
-    }
-
-    private static Stream<AclUser> workloads(RedisCluster cluster, Context<RedisCluster> context) {
-        return context.getSecondaryResourcesAsStream(Secret.class)
-                .filter(UserSecret::is)
-                .filter(secret ->
-                        secret.hasOwnerReferenceFor(cluster.getMetadata().getUid()))
-                .flatMap(secret -> UserSecret.read(secret).stream())
-                .filter(user -> !user.name().equals(ClientUser.NAME))
-                .map(WorkloadUser::withCommands)
-                .sorted(Comparator.comparing(AclUser::name));
-    }
-
-    /** What is watched may be a moment behind, and a workload that loses its user for that moment is cut off. */
-    private static boolean isGone(String user, RedisCluster cluster, Context<RedisCluster> context) {
-        return context
-                .getClient()
-                .secrets()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(UserSecret.labels(cluster.getMetadata().getName()))
-                .list()
-                .getItems()
-                .stream()
-                .flatMap(secret -> UserSecret.read(secret).stream())
-                .noneMatch(present -> present.name().equals(user));
     }
 }

@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.acl.ClientUser;
+import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
@@ -21,8 +24,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -36,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Users on real Redis and real Sentinels, started by the real scripts. */
@@ -82,6 +88,39 @@ class NodeUsersIT {
         users.stop();
         observer.stop();
         pods.close();
+    }
+
+    @Test
+    void oldConnectionsAreClosedOnceOnEachPodThatHasDroppedThePreviousPassword() {
+        UserPlan plan = plan(LocalPods.PASSWORD, REPORTS);
+        apply(new UserPlan(
+                plan.internal(), plan.given(), plan.workloads(), plan.defaultHash(), Map.of(ClientUser.NAME, AclUser.hash("leaked"))));
+        PasswordRotation rotation = new PasswordRotation(Optional.of(Instant.EPOCH), "", Map.of());
+        ClusterPods all = new ClusterPods(pods.refs(false), 1, pods.refs(true), Set.of());
+        OldConnections old = new OldConnections();
+        Disconnector disconnector = users.disconnector(access(plan));
+        try (Jedis onRedis = as(ClientUser.NAME, "leaked", 6379, REDIS);
+                Jedis onSentinel = as(ClientUser.NAME, "leaked", 26379, SENTINEL);
+                Jedis administrator = as("default", LocalPods.PASSWORD, 6379, REDIS);
+                Jedis custom = as("reports", "r", 6379, REDIS)) {
+            administrator.replicaofNoOne();
+            List<Result> results = apply(plan);
+            assertThat(onRedis.ping()).as("the end of the overlap closes nothing").isEqualTo("PONG");
+
+            Result silent = new Result(SENTINEL, List.of(), Map.of(), Optional.of("timeout"));
+            assertThat(old.close(rotation, plan, all, List.of(results.get(0), silent), disconnector)).isEmpty();
+            assertThatThrownBy(onRedis::ping).isInstanceOf(JedisConnectionException.class);
+            assertThatThrownBy(administrator::ping).isInstanceOf(JedisConnectionException.class);
+            assertThat(onSentinel.ping()).isEqualTo("PONG");
+
+            try (Jedis again = as(ClientUser.NAME, UserPlans.CLIENT_PASSWORD, 6379, REDIS)) {
+                assertThat(old.close(rotation, plan, all, results, disconnector)).isPresent();
+                assertThatThrownBy(onSentinel::ping).isInstanceOf(JedisConnectionException.class);
+                assertThat(List.of(again.ping(), custom.ping())).containsOnly("PONG");
+            }
+            assertThat(old.areClosedAfter(rotation)).isTrue();
+            assertThat(old.areClosedAfter(new PasswordRotation(Optional.of(Instant.MAX), "", Map.of()))).isFalse();
+        }
     }
 
     @Test

@@ -48,6 +48,7 @@ public final class UserPlans {
                 plan.sentinelsFile(),
                 CLIENT_PASSWORD,
                 Optional.of("secret"),
-                PasswordRotation.none(""));
+                PasswordRotation.none(""),
+                false);
     }
 }
