@@ -40,6 +40,7 @@ nav:
           - acl.md
       - Incidents:
           - runbooks.md
+          - leaked-credentials.md
           - troubleshooting.md
   - Use from apps:
       - clients.md

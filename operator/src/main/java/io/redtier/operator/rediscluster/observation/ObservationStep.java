@@ -121,7 +121,7 @@ public final class ObservationStep {
             Context<RedisCluster> context) {
         Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
         Optional<BlockingError> error = validation.error(cluster, certificate, context);
-        users.prepare(cluster, acts, context);
+        users.prepare(cluster, acts, error.isPresent(), context);
         TlsMove tls =
                 NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
         ClusterCredentials credentials = users.credentials(cluster, context).by(transport(cluster, tls, context));

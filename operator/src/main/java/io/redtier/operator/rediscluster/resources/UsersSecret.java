@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.users.DumpCommands;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +39,9 @@ public class UsersSecret extends OwnedResource<Secret> {
         files.passwords().former().ifPresent(password -> entries.put(InternalPasswords.FORMER, password));
         if (!files.rotation().equals(PasswordRotation.none(""))) {
             entries.put(PasswordRotation.KEY, files.rotation().text());
+        }
+        if (files.deniesDumps()) {
+            entries.put(DumpCommands.KEY, "true");
         }
         files.defaultPassword().ifPresent(password -> entries.put(Passwords.DEFAULT_USER, password));
         entries.put(ClusterNames.USERS_FILE, files.dataNodes());

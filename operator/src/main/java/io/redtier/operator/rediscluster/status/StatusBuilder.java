@@ -84,7 +84,8 @@ final class StatusBuilder {
         if (!doubts.isEmpty()) {
             conditions.add(DoubtfulValues.CORRECT_THE_SPEC.with(String.join("; ", doubts)));
         }
-        EndOfSupport.condition(
+        EndOfSupport.ofCluster(
+                        cluster.getSpec(),
                         found.nodes().stream()
                                 .filter(NodeView::isUp)
                                 .map(node -> node.data().server())
