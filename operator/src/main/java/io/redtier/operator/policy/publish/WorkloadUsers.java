@@ -122,7 +122,11 @@ public final class WorkloadUsers {
     /** Hash of the one that instances may still have; null if none has. */
     private String previousPassword(ClusterObject cluster, ClusterId id) {
         PasswordChange change = cluster.connection().passwordRotation();
-        return change != null && change.at().plus(change.overlap()).isAfter(clock.instant())
+        if (change != null && !change.at().plus(change.overlap()).isAfter(clock.instant())) {
+            // A longer overlap must not make an expired password valid again.
+            rotations.computeIfPresent(id, (any, last) -> new Rotation(last.at(), null));
+        }
+        return change != null
                 ? Optional.ofNullable(rotations.get(id)).map(Rotation::previous).orElse(null)
                 : null;
     }
