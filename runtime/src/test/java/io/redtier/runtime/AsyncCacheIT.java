@@ -201,7 +201,7 @@ class AsyncCacheIT {
     @Test
     void aSilentRedisIsBypassedInBoundedTime() {
         try (Redtier redtier = Redtier.builder()
-                .commandTimeout(Duration.ofSeconds(1))
+                .commandTimeout(Duration.ofSeconds(2))
                 .document(products(
                         standalone(REDIS.server().address()),
                         cache(Duration.ofSeconds(30), OnRedisFailure.Mode.Bypass)))
@@ -216,8 +216,10 @@ class AsyncCacheIT {
                 all.add(get(cache, "key-" + i, loaded("lamp")));
             }
             all.forEach(CompletableFuture::join);
-            assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(8));
+            assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(16));
             assertThat(all).allMatch(each -> each.join().source() == Source.BYPASS);
+            // Otherwise closing the instance waits for further timeouts.
+            REDIS.server().resume();
         } finally {
             REDIS.server().resume();
         }

@@ -153,8 +153,11 @@ class AsyncLockIT {
 
     @Test
     void thousandsLearnInBoundedTimeThatRedisIsSilent() {
+        // Two attempts fill the 5 s of retries. With more, the circuit breaker opens, and the quick retries of all
+        // callers make the duration depend on the CPU.
+        Duration timeout = Duration.ofSeconds(3);
         try (Redtier redtier = Redtier.builder()
-                .commandTimeout(Duration.ofSeconds(1))
+                .commandTimeout(timeout)
                 // A silent Redis renews no lease, so the lease must outlast the test.
                 .document(document(Duration.ofMinutes(2), Duration.ofSeconds(40)))
                 .build()) {
@@ -166,10 +169,17 @@ class AsyncLockIT {
                 all.add(acquire(redtier, i % 2 == 0 ? "7" : "other-" + i));
             }
             long started = System.nanoTime();
+            CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+                    .exceptionally(failure -> null)
+                    .join();
+            assertThat(Duration.ofNanos(System.nanoTime() - started))
+                    .as("the timeouts of ten rounds of batches do not add up")
+                    .isLessThan(timeout.multipliedBy(9));
             assertThat(all).allSatisfy(each -> assertThatThrownBy(each::join)
                     .hasCauseInstanceOf(RedisUnavailableException.class));
-            assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(10));
             assertThat(held.isHeld()).isTrue();
+            // Otherwise closing the instance waits for further timeouts.
+            REDIS.server().resume();
         } finally {
             REDIS.server().resume();
         }

@@ -91,14 +91,16 @@ class AsyncRateLimiterIT {
 
     @Test
     void thousandsAreDecidedInBoundedTimeWithoutRedis() {
-        Redtier.Builder builder = Redtier.builder().commandTimeout(Duration.ofSeconds(1));
+        Redtier.Builder builder = Redtier.builder().commandTimeout(Duration.ofSeconds(2));
         try (Redtier redtier = redtier(builder, Algorithm.FixedWindow, new Rate(1, DAY, null))) {
             REDIS.server().suspend();
             long started = System.nanoTime();
             List<CompletableFuture<Decision>> all = checkAll(redtier);
             assertThat(all)
                     .allMatch(each -> each.join().degraded() && each.join().allowed());
-            assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(8));
+            assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(16));
+            // Otherwise closing the instance waits for further timeouts.
+            REDIS.server().resume();
         } finally {
             REDIS.server().resume();
         }

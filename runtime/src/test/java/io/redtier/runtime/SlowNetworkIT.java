@@ -135,12 +135,15 @@ class SlowNetworkIT {
 
     @Test
     void queuedLargeWritesFailSoonAfterRedisFallsSilent() {
-        connect(0, 500);
+        connect(0, 1000);
         server.suspend();
         Crowd<Boolean> burst = Crowd.of(30, caller -> cache.put("key" + caller, LARGE));
 
-        await().atMost(Duration.ofMillis(4800)).until(burst::isOver);
+        // Less than the ten timeouts that a transfer may take.
+        await().atMost(Duration.ofMillis(9600)).until(burst::isOver);
         assertThat(burst.results()).containsOnly(false);
+        // Otherwise closing the instance waits for further timeouts.
+        server.resume();
     }
 
     @ParameterizedTest
