@@ -34,7 +34,8 @@ class LocalApiIT {
             locks.payment.lease=30s
             locks.patient.max-wait=60s
             locks.patient.lease=30s
-            locks.short.lease=300ms
+            locks.short.lease=1s
+            locks.short.max-wait=30s
             locks.short.renew=false
             locks.renewed.lease=3s
             caches.products.ttl=1h

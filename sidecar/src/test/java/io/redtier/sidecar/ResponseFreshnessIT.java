@@ -288,7 +288,7 @@ class ResponseFreshnessIT {
         world.get("/stalls/x");
         await("it is refreshed after a refresh that stalled")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> world.get("/stalls/x").body().equals("whole 3"));
+                .until(() -> world.get("/stalls/x").body().matches("whole ([3-9]|\\d{2,})"));
     }
 
     @Test

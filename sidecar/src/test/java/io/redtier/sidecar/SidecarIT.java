@@ -241,6 +241,7 @@ class SidecarIT {
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> get("/metrics", true).body().contains("redtier_sidecar_open_requests 1.0"));
         assertThat(get("/health/quiet?longest=100ms", true).body()).isEqualTo("{\"quiet\":false}");
+        app.finishSlowRequestSoon();
         assertThat(get("/health/quiet?longest=60s", true).body()).isEqualTo("{\"quiet\":true}");
         assertThat(open).as("what was open").isCompleted();
         assertThat(get("/health/quiet?longest=soon", true).statusCode()).isEqualTo(400);
@@ -255,6 +256,7 @@ class SidecarIT {
                 .until(() -> get("/metrics", true).body().contains("redtier_sidecar_open_requests 1.0"));
         Thread end = new Thread(sidecar::close);
         end.start();
+        app.finishSlowRequestSoon();
         assertThat(open.get(60, TimeUnit.SECONDS).body()).isEqualTo("at last");
         end.join(Duration.ofSeconds(60).toMillis());
         assertThat(end.isAlive()).isFalse();

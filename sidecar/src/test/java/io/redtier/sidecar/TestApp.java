@@ -7,16 +7,19 @@ import io.vertx.core.json.JsonObject;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
 /** An app that knows nothing of Redtier. */
 public final class TestApp implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
+    private final CompletableFuture<HttpServerRequest> slow = new CompletableFuture<>();
     private final HttpServer server;
 
     public TestApp() {
         server = vertx.createHttpServer()
                 .webSocketHandler(socket -> socket.textMessageHandler(text -> socket.writeTextMessage("echo " + text)))
-                .requestHandler(TestApp::serve)
+                .requestHandler(this::serve)
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -27,12 +30,16 @@ public final class TestApp implements AutoCloseable {
         return server.actualPort();
     }
 
-    private static void serve(HttpServerRequest request) {
+    /** Answers the request for {@code /slow} 1.5 s from now. Until this is called, the request stays open. */
+    void finishSlowRequestSoon() throws InterruptedException, ExecutionException {
+        HttpServerRequest request = slow.get();
+        vertx.setTimer(1_500, timer -> request.response().end("at last"));
+    }
+
+    private void serve(HttpServerRequest request) {
         switch (request.path()) {
             case "/digest" -> digest(request);
-            case "/slow" ->
-                Vertx.currentContext().owner().setTimer(1_500, timer -> request.response()
-                        .end("at last"));
+            case "/slow" -> slow.complete(request);
             // What it has to tell may come much later.
             case "/silence" -> request.response().setChunked(true).writeHead();
             case "/events" -> {

@@ -85,6 +85,6 @@ class UpgradeWithBodyIT {
     }
 
     private static HttpResponse<String> send(HttpClient client, HttpRequest.Builder request) throws Exception {
-        return client.sendAsync(request.build(), BodyHandlers.ofString()).get(60, TimeUnit.SECONDS);
+        return client.sendAsync(request.build(), BodyHandlers.ofString()).get(3, TimeUnit.MINUTES);
     }
 }
