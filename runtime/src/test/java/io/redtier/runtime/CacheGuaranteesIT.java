@@ -13,8 +13,10 @@ import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,7 +41,7 @@ class CacheGuaranteesIT {
     @CsvSource({"Lock", "Probabilistic", "None"})
     void whileTheOriginIsWrittenNobodyCachesWhatWasBefore(String mode) {
         String cache = "\"ttl\": \"1h\", \"stampedeProtection\": {\"mode\": \"" + mode
-                + "\", \"lease\": \"300ms\", \"maxWait\": \"1ms\"}";
+                + "\", \"lease\": \"2400ms\", \"maxWait\": \"1ms\"}";
         try (Redtier writing = withProducts(REDIS.server(), cache);
                 Redtier reading = withProducts(REDIS.server(), cache);
                 Jedis redis = REDIS.server().connect()) {
@@ -47,8 +49,8 @@ class CacheGuaranteesIT {
             products.put("42", "old");
             AtomicReference<Lookup<String>> read = new AtomicReference<>();
             writing.cache("products", String.class).put("42", "new", (key, value) -> {
-                long begun = System.nanoTime();
-                // Much longer than the lease; then the process might die after its commit.
+                Set<Long> expiries = new HashSet<>();
+                // Until the lease has been renewed twice; then the process might die after its commit.
                 await().pollInterval(Duration.ofMillis(100))
                         .atMost(Duration.ofSeconds(30))
                         .until(() -> {
@@ -56,7 +58,10 @@ class CacheGuaranteesIT {
                             assertThat(products.getAll(List.of("42"), ids -> Map.of("42", "old")))
                                     .containsEntry("42", new Lookup<>("old", Source.BYPASS));
                             assertThat(redis.exists(VALUE)).isFalse();
-                            return System.nanoTime() - begun > 1_000_000_000L;
+                            long expiry = redis.pexpireTime(VALUE + ":lease");
+                            assertThat(expiry).isPositive();
+                            expiries.add(expiry);
+                            return expiries.size() > 2;
                         });
             });
             assertThat(read.get()).isEqualTo(new Lookup<>("old", Source.BYPASS));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
 
 /** Interrupted threads and errors of the application must not affect the calls of other threads. */
 @Timeout(120)
@@ -56,7 +57,7 @@ class InterruptedCallersIT {
             Instances.awaitConnected(redtier);
             redtier.lock("payment").tryAcquire("first").orElseThrow().close();
             Set<String> connections = connections(redis);
-            redis.clientPause(2000);
+            redis.clientPause(20_000, ClientPauseMode.WRITE);
             List<Thread> threads = new ArrayList<>();
             for (int i = 0; i < 40; i++) {
                 String key = "busy-" + i;
@@ -69,6 +70,7 @@ class InterruptedCallersIT {
                     .allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING
                             || thread.getState() == Thread.State.RUNNABLE));
             threads.forEach(Thread::interrupt);
+            redis.clientUnpause();
             for (Thread thread : threads) {
                 thread.join(60_000);
             }

@@ -242,7 +242,8 @@ class LockIT {
     void tellsTheOwnerThatItsLockIsLost() throws Exception {
         PolicyDocument document = withLocks(Map.of(
                 "renewed", lock(Duration.ofSeconds(3), Duration.ZERO, true),
-                "plain", lock(Duration.ofMillis(300), Duration.ZERO, false)));
+                // A lease can expire before its reply is read; the caller then tries again.
+                "plain", lock(Duration.ofSeconds(1), Duration.ofSeconds(30), false)));
         try (Redtier redtier = Instances.patient().document(document).build();
                 Jedis redis = server.connect()) {
             CountDownLatch lost = new CountDownLatch(3);

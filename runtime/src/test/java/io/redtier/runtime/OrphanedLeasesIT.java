@@ -59,13 +59,19 @@ class OrphanedLeasesIT {
     }
 
     private void start(String address, String policy) {
-        redtier = Redtier.builder()
-                .commandTimeout(Duration.ofSeconds(1))
-                .meterRegistry(meters)
+        start(Instances.patient(), address, policy);
+    }
+
+    private void start(Redtier.Builder builder, String address, String policy) {
+        redtier = builder.meterRegistry(meters)
                 .document(Documents.cacheDocument(address, policy))
                 .build();
         Instances.awaitConnected(redtier);
         await().until(() -> cache().get("warm", key -> "lamp").isHit());
+    }
+
+    private static Redtier.Builder shortTimeout() {
+        return Redtier.builder().commandTimeout(Duration.ofSeconds(1));
     }
 
     private Cache<String> cache() {
@@ -95,7 +101,7 @@ class OrphanedLeasesIT {
     }
 
     private void assertAnotherInstanceStores() {
-        await("the lease is released").until(() -> !redis.exists(LEASE));
+        await("the lease is released").atMost(Duration.ofSeconds(40)).until(() -> !redis.exists(LEASE));
         try (Redtier other = Instances.withProducts(server, POLICY)) {
             assertThat(other.cache("products", String.class).get("tea", key -> "new"))
                     .isEqualTo(new Lookup<>("new", Source.LOADED));
@@ -105,7 +111,7 @@ class OrphanedLeasesIT {
     @ParameterizedTest
     @EnumSource
     void aLoadThatEndsDuringThePauseOfASwitchoverReleasesItsLeaseAfterwards(Path path) {
-        start(server.address(), POLICY);
+        start(shortTimeout(), server.address(), POLICY);
         read(path, () -> redis.clientPause(60_000, ClientPauseMode.WRITE));
         assertThat(redis.exists(LEASE)).isTrue();
 
@@ -137,7 +143,7 @@ class OrphanedLeasesIT {
     @EnumSource
     void aLeaseIsReleasedIfTheReplyThatGrantsItIsLost(Path path) throws IOException {
         try (ReplyLoss proxy = new ReplyLoss(server, LEASE)) {
-            start(proxy.address(), POLICY);
+            start(shortTimeout(), proxy.address(), POLICY);
             proxy.loseEvery(1);
             assertThat(read(path, () -> "green").source()).isEqualTo(Source.BYPASS);
             proxy.loseEvery(Integer.MAX_VALUE);
@@ -149,7 +155,7 @@ class OrphanedLeasesIT {
     @Test
     void aCallerThatWaitsForTheLoadLimitReleasesItsLeaseIfAnotherFindsRedisUnavailable() throws IOException {
         try (ReplyLoss proxy = new ReplyLoss(server, LEASE)) {
-            start(proxy.address(), POLICY + """
+            start(shortTimeout(), proxy.address(), POLICY + """
                     , "loadLimit": {"maxConcurrent": 1, "maxQueued": 8, "queueTimeout": "30s"}""");
             CompletableFuture<String> origin = new CompletableFuture<>();
             CompletableFuture<String> started = new CompletableFuture<>();

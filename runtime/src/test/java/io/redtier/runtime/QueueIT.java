@@ -174,10 +174,11 @@ class QueueIT {
 
     @Test
     void handsOutADelayedJobWhenItIsDue() {
+        mail.add(NewJob.of("tomorrow").withId("tomorrow").after(Duration.ofDays(1)));
+        assertThat(mail.stats()).matches(stats -> stats.delayed() == 1 && stats.waiting() == 0);
+        assertThat(state("tomorrow")).isEqualTo(JobInfo.State.Delayed);
         long started = System.nanoTime();
         mail.add(NewJob.of("later").withId("later").after(Duration.ofMillis(1500)));
-        assertThat(mail.stats()).matches(stats -> stats.delayed() == 1 && stats.waiting() == 0);
-        assertThat(state("later")).isEqualTo(JobInfo.State.Delayed);
         List<Long> taken = new CopyOnWriteArrayList<>();
         try (Workers workers = mail.work(job -> taken.add(System.nanoTime()))) {
             patiently("it is done").until(() -> taken.size() == 1);

@@ -33,16 +33,17 @@ class PodLinkTest {
 
     @Test
     void connectionsShareItsBandwidthButTheDirectionsDoNot() {
-        link.slow(Duration.ofSeconds(10), 1000);
+        link.slow(Duration.ofSeconds(10), 1);
         Link opened = link.with(PEER, true);
         Link accepted = link.with(OTHER, false);
 
         long first = opened.arrival(true, 500);
         long second = accepted.arrival(false, 1000);
+        long sent = System.nanoTime();
         long back = opened.arrival(false, 500);
 
-        assertThat(second - first).as("1000 bytes later").isEqualTo(TimeUnit.SECONDS.toNanos(1));
+        assertThat(second - first).as("1000 bytes later").isEqualTo(TimeUnit.SECONDS.toNanos(1000));
         assertThat(back).as("does not wait for them").isLessThan(second);
-        assertThat(back - System.nanoTime()).isGreaterThan(TimeUnit.SECONDS.toNanos(10) - 1);
+        assertThat(back - sent).isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(500 + 10));
     }
 }
