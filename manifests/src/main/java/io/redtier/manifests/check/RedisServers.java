@@ -57,7 +57,7 @@ final class RedisServers {
                         id,
                         cluster.mode(),
                         cluster.tls(),
-                        access(cluster, namespaces),
+                        access(cluster, namespaces).with(cluster.access().prefixes()),
                         cluster.reservePercent(),
                         cluster.route(),
                         server(cluster),

@@ -294,6 +294,26 @@ class ManifestCheckTest {
                 .anyMatch(text -> text.contains(message));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            platform | [{prefix: "{namespace}:"}]                 | shop:a:   |
+            platform | [{prefix: "{namespace}:"}]                 | shop-2:   | start it with "shop:"
+            platform | [{prefix: "a:b:"}]                         | a:        | start it with "a:b:"
+            platform | [{prefix: "a:", namespaces: [shop]}]       | a:        |
+            platform | [{prefix: "a:", namespaces: [warehouse]}]  | a:        | for namespace shop; ask the owner
+            platform | []                                         | a:        | spec.access.allowedKeyPrefixes
+            shop     | []                                         | a:        |
+            platform | [{prefix: "{namespace}-a:"}]               | shop-a:   | prefix must end with
+            """)
+    void checksTheAllowedKeyPrefixes(String owner, String rule, String prefix, String error) {
+        String yaml = (REDIS + CACHES + WORKLOAD)
+                .replace("{name: shop}", "{name: shop, namespace: " + owner + "}")
+                .replace("mode:", "access: {allowedNamespaces: {from: All}, allowedKeyPrefixes: " + rule + "}, mode:")
+                .replace("catalog:", prefix);
+
+        assertThat(found(yaml, Severity.error)).hasSize(error == null ? 0 : 1).allMatch(text -> text.contains(error));
+    }
+
     @Test
     void aDuplicateInTheSameFileHidesNoError() {
         assertThat(found(REDIS.replace("noeviction", "allkeys-lru") + CACHES + REDIS, Severity.error))

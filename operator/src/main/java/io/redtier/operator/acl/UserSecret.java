@@ -29,6 +29,11 @@ public final class UserSecret {
     /** A note of its own: earlier operators read the other one, too. */
     private static final String MOVED = "redtier.io/user-moved-policies";
 
+    private static final String DEADLINES = "redtier.io/prefix-deadlines";
+
+    /** Not a hash, so no version of the operator reads a user from the Secret. */
+    private static final String REMOVED = "removed";
+
     private static final String NAME = "username";
     private static final String HASH = "password-sha256";
     private static final String RULES = "rules";
@@ -92,6 +97,28 @@ public final class UserSecret {
             secret.getMetadata().getAnnotations().put(MOVED, removal.movedText());
         }
         return secret;
+    }
+
+    /** Returns the Secret of a removed user, which only records the revocations that are not confirmed yet. */
+    public static Secret ofRemoved(HasMetadata cluster, Workload workload) {
+        return of(cluster, workload, new AclUser(REMOVED, REMOVED, List.of("off")));
+    }
+
+    /** Returns whether {@link #ofRemoved} made the Secret. */
+    public static boolean isRemoved(Secret secret) {
+        return secret.getData() != null && SecretData.encode(REMOVED).equals(secret.getData().get(HASH));
+    }
+
+    /** Returns the key prefixes of the user, with their deadlines. */
+    public static PrefixGrants grants(Secret secret) {
+        return PrefixGrants.parse(
+                read(secret).map(user -> WorkloadUser.prefixes(user.rules())).orElse(List.of()),
+                Optional.ofNullable(secret.getMetadata().getAnnotations()).map(all -> all.get(DEADLINES)).orElse(null));
+    }
+
+    /** Stores the deadlines in a Secret that is about to be written. */
+    public static void setDeadlines(Secret secret, PrefixGrants grants) {
+        secret.getMetadata().getAnnotations().compute(DEADLINES, (same, before) -> grants.deadlines().isEmpty() ? null : grants.text());
     }
 
     /** Since when its user is no longer needed; empty if it is. */

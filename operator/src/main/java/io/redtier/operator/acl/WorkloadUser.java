@@ -5,7 +5,10 @@ import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * ACL user of a workload with policies: it may do what these need, and nothing else. Keys and channels keep it apart
@@ -47,6 +50,18 @@ public final class WorkloadUser {
         rules.removeIf(rule -> rule.startsWith("+") || rule.startsWith("-"));
         rules.addAll(WorkloadCommands.rules());
         return new AclUser(user.name(), user.passwordHash(), rules);
+    }
+
+    /** Returns the user without the keys and channels of all other prefixes. */
+    public static AclUser restrictedTo(AclUser user, Set<String> kept) {
+        Set<String> revoked = prefixes(user.rules()).stream()
+                .filter(prefix -> !kept.contains(prefix))
+                .flatMap(prefix -> Stream.of(keys(prefix), "&" + prefix + "*"))
+                .collect(Collectors.toSet());
+        return new AclUser(
+                user.name(),
+                user.passwordHash(),
+                user.rules().stream().filter(rule -> !revoked.contains(rule)).toList());
     }
 
     /** Returns whether a user name belongs to a workload. */

@@ -1,17 +1,22 @@
 package io.redtier.operator.policy;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.DaemonThreads;
+import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
+import io.redtier.operator.policy.publish.Revocations;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.TenantAccess;
+import io.redtier.operator.policy.watch.UserGrants.GrantedUser;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.threads.SharedExecutor;
 import io.redtier.runtime.document.InstanceReport;
@@ -21,22 +26,26 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Removes orphaned ACL users of workloads, and their credentials: when no live instance runs by a document that needs
  * them or has something to end there, after a time in any case, and at once where the RedisCluster does not admit them
- * any more. Costs a look into memory as long as there are none. Thread-safe.
+ * any more. Also runs the {@link Revocations}.
+ * Costs a look into memory as long as there are none. Thread-safe.
  */
 @ApplicationScoped
 public class OrphanedUsers {
@@ -52,6 +61,8 @@ public class OrphanedUsers {
     private final PolicyReporter reporter;
     private final PolicySettings settings;
     private final Clock clock;
+    private final Duration interval;
+    private final Revocations revocations;
     private ScheduledExecutorService executor;
     private SharedExecutor workers;
 
@@ -70,19 +81,19 @@ public class OrphanedUsers {
         this.reporter = reporter;
         this.settings = settings;
         this.clock = clock;
+        this.interval = Collections.min(List.of(MOST_BETWEEN, settings.verifyEvery()));
+        this.revocations = new Revocations(watch, publisher, endpoints, redis, settings, interval.dividedBy(2), clock);
     }
 
     /** Starts looking, if that has not happened yet. */
     synchronized void start() {
         if (executor == null) {
             executor = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("leaving-users"));
-            SharedExecutor started = new SharedExecutor("orphaned-users", THREADS);
-            workers = started;
-            Set<String> inProgress = ConcurrentHashMap.newKeySet();
-            long between =
-                    Math.min(MOST_BETWEEN.toMillis(), settings.verifyEvery().toMillis());
-            Future<?> unused =
-                    executor.scheduleWithFixedDelay(() -> dispatch(started, inProgress), between, between, TimeUnit.MILLISECONDS);
+            SharedExecutor pool = new SharedExecutor("orphaned-users", THREADS);
+            workers = pool;
+            Set<String> busy = ConcurrentHashMap.newKeySet();
+            long between = interval.toMillis();
+            Future<?> unused = executor.scheduleWithFixedDelay(() -> checkAll(pool, busy), between, between, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -94,32 +105,41 @@ public class OrphanedUsers {
     }
 
     /** Nothing may escape: the executor would not look again. */
-    private void dispatch(SharedExecutor threads, Set<String> inProgress) {
+    private void checkAll(SharedExecutor pool, Set<String> busy) {
         try {
-            Stream.concat(watch.userSecrets().orphaned().map(OrphanedUser::workload), watch.userSecrets().leftBindings())
-                    .map(Workload::namespace)
-                    .distinct()
-                    .filter(inProgress::add)
-                    .forEach(namespace -> threads.of(namespace).execute(() -> {
-                        try {
-                            checkNamespace(namespace);
-                        } finally {
-                            inProgress.remove(namespace);
+            Map<String, List<OrphanedUser>> orphans =
+                    watch.userSecrets().orphaned().collect(Collectors.groupingBy(user -> user.cluster().namespace()));
+            // The servers of one namespace get one thread, so that silent servers delay no other namespace.
+            watch.userGrants().all().stream()
+                    .collect(Collectors.groupingBy(user -> user.cluster().namespace()))
+                    .forEach((namespace, users) -> {
+                        if (busy.add(namespace)) {
+                            pool.of(namespace).execute(() -> {
+                                try {
+                                    check(users, orphans.getOrDefault(namespace, List.of()), pool.pool());
+                                } finally {
+                                    busy.remove(namespace);
+                                }
+                            });
                         }
-                    }));
+                    });
+            watch.userSecrets().leftBindings().forEach(this::tryToTrim);
         } catch (RuntimeException e) {
             LOG.warn("Cannot list the Redis users that workloads no longer need; will retry", e);
         }
     }
 
-    /** Each namespace has its own task, so that its slow Redis delays no revocation in another namespace. */
-    private void checkNamespace(String namespace) {
-        watch.userSecrets().orphaned()
-                .filter(user -> user.workload().namespace().equals(namespace))
-                .forEach(this::tryToLook);
-        watch.userSecrets().leftBindings()
-                .filter(workload -> workload.namespace().equals(namespace))
-                .forEach(this::tryToTrim);
+    private void check(List<GrantedUser> users, List<OrphanedUser> orphans, ExecutorService pool) {
+        orphans.stream().takeWhile(any -> !pool.isShutdown()).forEach(this::tryToLook);
+        users.stream().collect(Collectors.groupingBy(GrantedUser::cluster)).forEach((cluster, ofCluster) -> {
+            try {
+                if (!pool.isShutdown()) {
+                    revocations.advance(cluster, ofCluster);
+                }
+            } catch (RuntimeException e) {
+                LOG.warnf(e, "Cannot revoke key prefixes on %s; will retry", cluster.described());
+            }
+        });
     }
 
     private void tryToLook(OrphanedUser user) {
@@ -154,13 +174,15 @@ public class OrphanedUsers {
         if (!watch.isHidden(user.workload().namespace()) && !isAdmitted(user)) {
             publisher.removeUser(user);
         } else if (removal.isOverdue(now, most)) {
-            reporter.userTaken(user, most);
+            if (isInBinding(user)) {
+                reporter.userTaken(user, most);
+            }
             publisher.removeUser(user);
         } else if (removal.isOver(now, least, List.of())) {
             Optional<List<InstanceReport>> reports = reports(user);
             if (reports.filter(all -> removal.isOver(now, least, all)).isPresent()) {
                 publisher.removeUser(user);
-            } else if (moved && reports.isPresent()) {
+            } else if (moved && reports.isPresent() && isInBinding(user)) {
                 reporter.userStays(user, removal.since().plus(most));
             }
         }
@@ -168,17 +190,20 @@ public class OrphanedUsers {
 
     /** Whether its RedisCluster, if it is there, admits the workload's namespace still. */
     private boolean isAdmitted(OrphanedUser user) {
-        String namespace = user.workload().namespace();
-        return watch.cluster(user.cluster())
-                .map(cluster -> cluster.facts().access())
-                .map(access -> access.admits(user.cluster().namespace(), namespace, watch.namespaceLabels(namespace)))
-                .orElse(true);
+        return watch.cluster(user.cluster()).isEmpty()
+                || new TenantAccess(watch, user.workload().namespace()).allows(user.cluster());
+    }
+
+    /** Any namespace can create a Secret that names a workload, and must not cause Events for that workload's policies. */
+    private boolean isInBinding(OrphanedUser user) {
+        Secret binding = watch.secrets().get(user.workload().namespace(), PublishedNames.bindingSecret(user.workload()));
+        return PasswordEntry.read(binding, user.cluster().bindingPath() + "username").isPresent();
     }
 
     /** What the live instances say that report there; empty if that can't be found out now. */
     private Optional<List<InstanceReport>> reports(OrphanedUser user) {
         ClusterEndpoint endpoint =
-                endpoints.find(List.of(user.cluster())).endpoints().get(user.cluster());
+                endpoints.find(user.workload().namespace(), List.of(user.cluster())).endpoints().get(user.cluster());
         return endpoint == null
                 ? Optional.empty()
                 : redis.readHash(endpoint, KeySchema.reportsKey(user.workload()))

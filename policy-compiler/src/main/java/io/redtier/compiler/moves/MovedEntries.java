@@ -67,6 +67,7 @@ public final class MovedEntries {
         return Optional.ofNullable(inputs.clusters().get(claim.cluster()))
                 .filter(cluster -> granted.contains(claim)
                         && inputs.admits(cluster, inputs.workload().namespace())
+                        && cluster.allowsPrefix(inputs.workload().namespace(), claim.prefix())
                         && !next.clusterAliases().containsKey(location.cluster()));
     }
 

@@ -105,7 +105,7 @@ public record ClusterFacts(
                 id,
                 servedMode(cluster),
                 speaksTls(cluster),
-                NamespaceAccess.of(spec.getAccess()),
+                NamespaceAccess.of(spec.getAccess()).with(AllowedPrefixes.of(spec.getAccess())),
                 spec.getMemory() == null ? null : spec.getMemory().getReservePercent(),
                 services(id, servedMode(cluster), spec.getSentinel()),
                 new Server(
@@ -162,7 +162,7 @@ public record ClusterFacts(
                 ClusterId.of(external),
                 mode(spec.getMode()),
                 spec.getTls() != null && !Boolean.FALSE.equals(spec.getTls().getEnabled()),
-                NamespaceAccess.of(spec.getAccess()),
+                NamespaceAccess.of(spec.getAccess()).with(AllowedPrefixes.of(spec.getAccess())),
                 spec.getMemory() == null ? null : spec.getMemory().getReservePercent(),
                 route(spec, found),
                 new Server(
@@ -216,6 +216,11 @@ public record ClusterFacts(
                 .replace('_', '-');
     }
 
+    /** Returns whether an allowed namespace may use a key, or all keys with a prefix. */
+    public boolean allowsPrefix(String namespace, String prefix) {
+        return access.prefixes().allow(id, namespace, prefix);
+    }
+
     /** Whether Redis may throw away keys to make room. */
     public boolean evicts() {
         return server.evictionPolicy() != null && !NO_EVICTION.equals(server.evictionPolicy());
@@ -264,15 +269,15 @@ public record ClusterFacts(
      * @param all whether all are
      * @param selector of the namespaces' labels; null: none but its own
      */
-    public record NamespaceAccess(boolean all, LabelSelector selector) {
+    public record NamespaceAccess(boolean all, LabelSelector selector, AllowedPrefixes prefixes) {
 
         /** Admits its own namespace alone. */
-        public static final NamespaceAccess SAME = new NamespaceAccess(false, null);
+        public static final NamespaceAccess SAME = new NamespaceAccess(false, null, AllowedPrefixes.ANY);
 
         /** Admits every namespace. */
-        public static final NamespaceAccess ALL = new NamespaceAccess(true, null);
+        public static final NamespaceAccess ALL = new NamespaceAccess(true, null, AllowedPrefixes.ANY);
 
-        /** Reads it off a spec, which may not say anything. */
+        /** Reads only the namespaces of a spec, which may be null. */
         public static NamespaceAccess of(AccessSpec access) {
             AllowedNamespaces allowed = access == null ? null : access.getAllowedNamespaces();
             if (allowed == null || allowed.getFrom() == null) {
@@ -287,7 +292,12 @@ public record ClusterFacts(
 
         /** Admits the namespaces that {@code selector} matches. */
         public static NamespaceAccess matching(LabelSelector selector) {
-            return new NamespaceAccess(false, selector);
+            return new NamespaceAccess(false, selector, AllowedPrefixes.ANY);
+        }
+
+        /** Returns the same namespaces with a rule for their key prefixes. */
+        public NamespaceAccess with(AllowedPrefixes rule) {
+            return new NamespaceAccess(all, selector, rule);
         }
 
         /**

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Document merge: compiles the policies of a workload into one document. The older policy wins where two collide. A
@@ -41,6 +42,11 @@ public final class DocumentCompiler {
      * @param held whose keys are whose, at least of those that these policies want
      */
     static Resolution compile(WorkloadInputs inputs, Collection<KeyClaim> held) {
+        return compile(inputs, held, claim -> false);
+    }
+
+    /** Also postpones the policies with a claim that is still {@code exposed} to another namespace. */
+    static Resolution compile(WorkloadInputs inputs, Collection<KeyClaim> held, Predicate<KeyClaim> exposed) {
         List<Policy> policies = inputs.policies().stream()
                 .filter(policy -> !policy.metadata().deleted())
                 .sorted(Policy.BY_AGE)
@@ -48,7 +54,10 @@ public final class DocumentCompiler {
         Map<PolicyId, Acceptance> acceptances = new LinkedHashMap<>();
         ClaimedNames claimed = new ClaimedNames();
         for (Policy policy : policies) {
-            acceptances.put(policy.id(), decide(policy, claimed, inputs, held));
+            Acceptance decided = decide(policy, claimed, inputs, held);
+            acceptances.put(
+                    policy.id(),
+                    decided.isAccepted() ? PolicyValidator.notRevoked(policy, exposed).orElse(decided) : decided);
             claimed.add(
                     policy.id(),
                     policy.validation().errors().isEmpty()

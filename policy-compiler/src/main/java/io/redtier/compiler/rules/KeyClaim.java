@@ -35,7 +35,12 @@ public record KeyClaim(String policy, ClusterId cluster, String prefix) {
         return claims;
     }
 
-    private static KeyClaim of(String policy, String cluster, String prefix) {
+    /** Returns the keys with a prefix, without a policy that claims them. */
+    public static KeyClaim unowned(ClusterId cluster, String prefix) {
+        return new KeyClaim("", cluster, prefix);
+    }
+
+    static KeyClaim of(String policy, String cluster, String prefix) {
         return new KeyClaim(policy, ClusterId.parse(cluster), prefix);
     }
 

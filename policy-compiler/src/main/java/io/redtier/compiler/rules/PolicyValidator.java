@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Validates a policy, as far as that does not depend on its workload. Pure and thread-safe. */
 final class PolicyValidator {
@@ -37,6 +38,7 @@ final class PolicyValidator {
         }
         return first(policy, use -> missing(use, policy, inputs))
                 .or(() -> first(policy, use -> forbidden(use, policy, inputs)))
+                .or(() -> prefixNotAllowed(policy, inputs))
                 .or(() -> first(policy, use -> unsafe(use, inputs)))
                 .or(() -> ServerRequirements.rejection(policy, inputs))
                 .or(() -> tooFewReplicas(policy, inputs))
@@ -154,6 +156,25 @@ final class PolicyValidator {
         return Optional.empty();
     }
 
+    private static Optional<Acceptance> prefixNotAllowed(Policy policy, WorkloadInputs inputs) {
+        return policy.keyClaims().stream()
+                .map(claim -> inputs.clusters().get(claim.cluster()).access().prefixes().rejection(claim, policy.id().namespace()))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Returns the rejection of a valid policy while a user of another namespace may still access its keys. */
+    static Optional<Acceptance> notRevoked(Policy policy, Predicate<KeyClaim> exposed) {
+        return policy.keyClaims().stream()
+                .filter(exposed)
+                .findFirst()
+                .map(claim -> Acceptance.rejected(
+                        Accepted.WAITING_FOR_REVOCATION,
+                        "spec.keyPrefix: the operator is revoking another namespace's access to \"" + claim.prefix()
+                                + "\" on " + claim.cluster().described()
+                                + "; if this persists, check that it can reach all Redis nodes"));
+    }
+
     private static Optional<Acceptance> prefixHeld(Policy policy, Collection<KeyClaim> held) {
         return KeyPrefixes.holderAgainst(policy, held)
                 .map(holder -> conflicted(
@@ -191,7 +212,8 @@ final class PolicyValidator {
     private static boolean isAdmitted(Policy other, List<KeyClaim> open, WorkloadInputs inputs) {
         return KeyPrefixes.collision(open, other)
                 .map(inputs.clusters()::get)
-                .map(cluster -> inputs.admits(cluster, other.id().namespace()))
+                .map(cluster -> inputs.admits(cluster, other.id().namespace())
+                        && cluster.allowsPrefix(other.id().namespace(), other.options().keyPrefix()))
                 .orElse(false);
     }
 

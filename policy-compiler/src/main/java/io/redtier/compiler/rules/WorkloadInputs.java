@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -69,6 +70,12 @@ public record WorkloadInputs(
                 .withGeneration(published.generation());
         return new WorkloadInputs(
                 workload, presence, policies, clusters, neighbours, namespaceLabels, believed, routes);
+    }
+
+    /** Returns the same inputs with only these claims in the published document. */
+    WorkloadInputs keepingPublished(Predicate<KeyClaim> kept) {
+        PolicyDocument rest = published == null ? null : DocumentClaims.retain(published, kept);
+        return new WorkloadInputs(workload, presence, policies, clusters, neighbours, namespaceLabels, rest, routes);
     }
 
     /** Why {@code policy} does not find the workload; empty if it does. */

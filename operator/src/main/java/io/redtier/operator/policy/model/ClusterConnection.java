@@ -152,7 +152,7 @@ public record ClusterConnection(
     }
 
     /** Those that can be reached. */
-    private static Stream<NodeStatus> nodes(RedisClusterStatus status) {
+    static Stream<NodeStatus> nodes(RedisClusterStatus status) {
         List<NodeStatus> nodes = status == null || status.getNodes() == null ? List.of() : status.getNodes();
         return nodes.stream()
                 .filter(node -> node.getPod() != null)

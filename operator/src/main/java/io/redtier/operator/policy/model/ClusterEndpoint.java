@@ -2,6 +2,7 @@ package io.redtier.operator.policy.model;
 
 import io.redtier.operator.connection.Transport;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Endpoint of a RedisCluster or an ExternalRedis: its addresses and login.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param password null if none is needed
  * @param transport how the nodes are spoken to
  * @param external whether it is an ExternalRedis
+ * @param keys the keys that commands may name
  */
 public record ClusterEndpoint(
         List<String> primaries,
@@ -20,7 +22,16 @@ public record ClusterEndpoint(
         String user,
         String password,
         Transport transport,
-        boolean external) {
+        boolean external,
+        Predicate<String> keys) {
+
+    private static final Predicate<String> ALL_KEYS = key -> true;
+
+    /** Creates an endpoint for all keys. */
+    public ClusterEndpoint(
+            List<String> primaries, List<String> replicas, String user, String password, Transport transport, boolean external) {
+        this(primaries, replicas, user, password, transport, external, ALL_KEYS);
+    }
 
     /** Of a RedisCluster. */
     public ClusterEndpoint(List<String> primaries, List<String> replicas, String password, Transport transport) {
@@ -30,6 +41,11 @@ public record ClusterEndpoint(
     /** Where documents are read and written; in mode Cluster it redirects to the primary that has the key's slot. */
     public String host() {
         return primaries.get(0);
+    }
+
+    /** Returns the endpoint for only some of its keys. */
+    public ClusterEndpoint limitedTo(Predicate<String> allowed) {
+        return new ClusterEndpoint(primaries, replicas, user, password, transport, external, keys.and(allowed));
     }
 
     public boolean hasNode(String address) {

@@ -2,12 +2,18 @@ package io.redtier.operator.policy.model;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.externalredis.OwnUserNames;
 import io.redtier.runtime.document.Workload;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a policy's {@code clusterRef} leads to, as last seen. Immutable as long as nobody changes the object.
@@ -26,6 +32,21 @@ public record ClusterObject(HasMetadata object) {
         return object instanceof ExternalRedis external
                 ? ClusterConnection.of(external)
                 : ClusterConnection.of((RedisCluster) object);
+    }
+
+    /** Returns whether workloads are known to have no users of their own, so that all can access all keys. */
+    public boolean isOpen() {
+        boolean unknown = object instanceof ExternalRedis external
+                && (external.getStatus() == null || external.getStatus().getWorkloadLogins() == null);
+        return !unknown && connection().passwordSecret() == null;
+    }
+
+    /** Returns the addresses of all Redis nodes in the status, including unreachable ones. */
+    public Set<String> allNodes() {
+        Stream<String> addresses = object instanceof ExternalRedis external
+                ? Stream.of(NodeRole.values()).flatMap(role -> ExternalAddresses.nodes(external.getStatus(), role).stream())
+                : ClusterConnection.nodes(((RedisCluster) object).getStatus()).map(NodeStatus::getIp);
+        return addresses.collect(Collectors.toSet());
     }
 
     /** Returns {@code status.usage}; null if there is none. */

@@ -81,7 +81,7 @@ public class CachePurge {
                     "no cache of this policy is in effect; see the Accepted condition");
         }
         if (!request.tags().isEmpty()) {
-            return invalidateTags(request, caches, last);
+            return invalidateTags(policy.id().namespace(), request, caches, last);
         }
         Optional<Set<String>> named = request.of(caches.keySet());
         if (named.isEmpty()) {
@@ -95,10 +95,10 @@ public class CachePurge {
                             + PurgeRequest.ANNOTATION + "=" + first + "/$(date +%s)");
         }
         caches.keySet().retainAll(named.get());
-        return outcome(request, caches, empty(caches), last);
+        return outcome(request, caches, empty(policy.id().namespace(), caches), last);
     }
 
-    private Outcome invalidateTags(PurgeRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
+    private Outcome invalidateTags(String namespace, PurgeRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
         Optional<String> invalid = request.tags().stream()
                 .flatMap(tag -> TagNames.problem(tag).stream())
                 .findFirst();
@@ -120,7 +120,7 @@ public class CachePurge {
         return outcome(
                 request,
                 caches,
-                inEach(caches, (endpoint, name) -> {
+                inEach(namespace, caches, (endpoint, name) -> {
                     SortedMap<String, CacheEntry> sharing = sharingLog(caches, name);
                     if (sharing.firstKey().equals(name)) {
                         redis.invalidateTags(endpoint, sharing, hashes);
@@ -176,19 +176,19 @@ public class CachePurge {
     }
 
     /** {@return why some are not empty, by cache} */
-    Map<String, String> empty(Map<String, CacheEntry> caches) {
-        return inEach(caches, (endpoint, name) -> {
+    Map<String, String> empty(String namespace, Map<String, CacheEntry> caches) {
+        return inEach(namespace, caches, (endpoint, name) -> {
             CacheEntry cache = caches.get(name);
             redis.startGeneration(endpoint, cache.keyPrefix(), name, cache.suspended() ? LONGEST_TTL : cache.ttl());
         });
     }
 
     /** {@return why the action failed, by cache} */
-    private Map<String, String> inEach(Map<String, CacheEntry> caches, BiConsumer<ClusterEndpoint, String> action) {
+    private Map<String, String> inEach(String namespace, Map<String, CacheEntry> caches, BiConsumer<ClusterEndpoint, String> action) {
         Set<ClusterId> clusters = caches.values().stream()
                 .map(cache -> ClusterId.parse(cache.cluster()))
                 .collect(Collectors.toSet());
-        ClusterEndpoints.Known known = endpoints.find(clusters);
+        ClusterEndpoints.Known known = endpoints.find(namespace, clusters);
         Map<String, String> problems = new TreeMap<>();
         caches.forEach((name, cache) -> {
             ClusterId cluster = ClusterId.parse(cache.cluster());

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.compiler.rules.ClusterFacts;
@@ -18,6 +19,9 @@ import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.TenantAccess;
+import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +30,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Finds the endpoints of RedisClusters and ExternalRedises, or why there are none. Thread-safe. */
+/**
+ * Finds the endpoints of RedisClusters and ExternalRedises, or why there are none. An endpoint has the administrator's
+ * credentials, so one for a tenant is limited to what {@link TenantAccess} allows. Thread-safe.
+ */
 public final class ClusterEndpoints {
 
     private final PolicyWatch watch;
@@ -65,13 +72,48 @@ public final class ClusterEndpoints {
         }
     }
 
-    /** Looks up the connections to {@code clusters}. */
-    public Known find(Iterable<ClusterId> clusters) {
-        return find(clusters, any -> true);
+    /** Looks up connections for commands on behalf of a namespace. */
+    public Known find(String namespace, Iterable<ClusterId> clusters) {
+        return find(namespace, clusters, any -> true);
     }
 
     /** The same, where those count as missing that {@code exists} does not know. */
-    Known find(Iterable<ClusterId> clusters, Predicate<ClusterId> exists) {
+    Known find(String namespace, Iterable<ClusterId> clusters, Predicate<ClusterId> exists) {
+        TenantAccess access = new TenantAccess(watch, namespace);
+        Known known = lookUp(clusters, exists.and(access::allows));
+        known.endpoints().replaceAll((id, endpoint) -> endpoint.limitedTo(key -> access.mayUse(id, key)));
+        return known;
+    }
+
+    /** Looks up connections that reach only a workload's document, also where its namespace is no longer allowed. */
+    Known findForWithdrawal(Workload workload, Set<ClusterId> clusters, PublishedState state) {
+        Known known = lookUp(clusters.stream().filter(id -> mayWithdraw(workload, id, state)).toList(), any -> true);
+        known.endpoints().replaceAll((id, endpoint) -> endpoint.limitedTo(KeySchema.policyKey(workload)::equals));
+        return known;
+    }
+
+    /** Returns whether a Redis exists, and allows or has allowed the workload's document. */
+    boolean mayWithdraw(Workload workload, ClusterId id, PublishedState state) {
+        return watch.cluster(id).isPresent()
+                && (state.proven().contains(id) || new TenantAccess(watch, workload.namespace()).allows(id));
+    }
+
+    /** Looks up an unlimited connection, for work on behalf of the Redis's owner. */
+    public Known findForOwner(ClusterId cluster) {
+        return lookUp(List.of(cluster), any -> true);
+    }
+
+    /** Returns all Redis nodes that may be running, including those that are not ready. */
+    Set<String> allNodes(ClusterObject cluster) {
+        Set<String> nodes = new TreeSet<>(cluster.allNodes());
+        if (cluster.object() instanceof RedisCluster) {
+            ObjectMeta metadata = cluster.object().getMetadata();
+            nodes.retainAll(live.addresses(new Identity(metadata.getNamespace(), metadata.getName(), metadata.getUid()), nodes));
+        }
+        return nodes;
+    }
+
+    private Known lookUp(Iterable<ClusterId> clusters, Predicate<ClusterId> exists) {
         Known known = new Known(
                 new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
         for (ClusterId id : clusters) {
@@ -85,7 +127,7 @@ public final class ClusterEndpoints {
                                 id,
                                 watch.isHidden(id.namespace())
                                         ? "its namespace does not exist, or the operator may not watch it"
-                                        : "it does not exist");
+                                        : "it does not exist, or does not allow this namespace");
             } else if (cluster instanceof ExternalRedis external) {
                 ExternalEndpoints.find(external, watch.access(external), known);
             } else {

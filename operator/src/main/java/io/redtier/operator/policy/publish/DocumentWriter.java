@@ -86,7 +86,7 @@ final class DocumentWriter {
         Set<ClusterId> named = PublishedDocuments.clusters(content);
         Map<ClusterId, SortedSet<String>> permissions = KeyPermissions.of(content);
         // One that has appeared since then may be in the document without a right to it.
-        ClusterEndpoints.Known accessible = endpoints.find(permissions.keySet(), inputs.clusters()::containsKey);
+        ClusterEndpoints.Known accessible = endpoints.find(inputs.workload().namespace(), permissions.keySet(), inputs.clusters()::containsKey);
         // The Redis of a previous location has the workload's user, but not its document.
         ClusterEndpoints.Known known = accessible.onlyReaching(named);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());
@@ -94,7 +94,7 @@ final class DocumentWriter {
         PolicyDocument document = number(content, state, known, problems);
         String json = Generations.json(document);
 
-        watch.declaredCaches().publishing(document);
+        watch.declaredCaches().publishing(watch.keyOwnership().ownedPart(document));
         List<Policy> owners = resolution.owners(inputs.policies());
         state.users().revokePreviousLocations(state.document(), document);
         // The Secret first: a pod that starts between the two would have a document and no way to Redis until its
@@ -121,10 +121,11 @@ final class DocumentWriter {
         Set<ClusterId> left = new TreeSet<>(state.clusters());
         left.removeAll(named);
         left.removeAll(sources);
-        Map<ClusterId, String> unremoved = remove(left, state);
+        Map<ClusterId, String> unremoved = remove(inputs.workload(), left, state);
         state.users().release(state.document(), document, document.generation(), inputs);
         state.unchanged().published(resolution.decisions().keySet(), state.document(), document);
         state.set(document, json, named, unremoved.keySet());
+        state.proven().addAll(known.endpoints().keySet());
         state.unproven().removeAll(inputs.clusters().keySet());
         if (changed) {
             reporter.published(
@@ -189,11 +190,14 @@ final class DocumentWriter {
      * that may be an accident. It names the clusters on which they are to hear of the next policy.
      */
     private Map<ClusterId, String> empty(PublishedState state) {
-        Map<String, ClusterEntry> clusters = new TreeMap<>(state.document().clusters());
-        clusters.keySet().removeAll(state.document().clusterAliases().keySet());
-        clusters.keySet().removeIf(name -> watch.cluster(ClusterId.parse(name)).isEmpty());
-        PolicyDocument content = PolicyDocument.of(state.document().workload(), clusters, Map.of(), Map.of(), Map.of());
-        ClusterEndpoints.Known known = endpoints.find(existing(state.clusters()));
+        Workload workload = state.document().workload();
+        // The previous document may come from a ConfigMap, so none of its text is copied.
+        Map<String, ClusterEntry> clusters = new TreeMap<>();
+        PublishedDocuments.clusters(state.document()).stream()
+                .filter(id -> endpoints.mayWithdraw(workload, id, state))
+                .forEach(id -> watch.cluster(id).ifPresent(cluster -> clusters.put(id.text(), cluster.facts().entry())));
+        PolicyDocument content = PolicyDocument.of(workload, clusters, Map.of(), Map.of(), Map.of());
+        ClusterEndpoints.Known known = endpoints.findForWithdrawal(workload, state.clusters(), state);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());
         PolicyDocument document = number(content, state, known, problems);
         String json = Generations.json(document);
@@ -203,20 +207,10 @@ final class DocumentWriter {
         return problems;
     }
 
-    private Set<ClusterId> existing(Set<ClusterId> clusters) {
-        Set<ClusterId> existing = new TreeSet<>(clusters);
-        existing.removeIf(cluster -> watch.cluster(cluster).isEmpty());
-        return existing;
-    }
-
-    private Map<ClusterId, String> remove(Set<ClusterId> clusters, PublishedState state) {
-        Map<ClusterId, String> problems = new TreeMap<>();
-        Set<ClusterId> existing = existing(clusters);
-        if (!existing.isEmpty()) {
-            ClusterEndpoints.Known known = endpoints.find(existing);
-            problems.putAll(known.problems());
-            known.endpoints().forEach((cluster, endpoint) -> state.documents().remove(cluster, endpoint, problems));
-        }
+    private Map<ClusterId, String> remove(Workload workload, Set<ClusterId> clusters, PublishedState state) {
+        ClusterEndpoints.Known known = endpoints.findForWithdrawal(workload, clusters, state);
+        Map<ClusterId, String> problems = new TreeMap<>(known.problems());
+        known.endpoints().forEach((cluster, endpoint) -> state.documents().remove(cluster, endpoint, problems));
         return problems;
     }
 

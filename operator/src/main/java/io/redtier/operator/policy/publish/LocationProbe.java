@@ -37,7 +37,7 @@ final class LocationProbe {
             Instant now) {
         this.endpoints = endpoints;
         this.documents = documents;
-        this.redis = new QueueRedis(endpoints, documents, backoff);
+        this.redis = new QueueRedis(document.workload().namespace(), endpoints, documents, backoff);
         this.document = document;
         this.entries = new PolicyPart(document.caches(), Map.of(), document.queues(), Map.of());
         this.now = now;
@@ -87,7 +87,7 @@ final class LocationProbe {
     private Optional<List<InstanceReport>> readReports(String cluster) {
         ClusterId id = ClusterId.parse(cluster);
         try {
-            return Optional.ofNullable(endpoints.find(List.of(id)).endpoints().get(id))
+            return Optional.ofNullable(endpoints.find(document.workload().namespace(), List.of(id)).endpoints().get(id))
                     .flatMap(endpoint -> documents.readHash(endpoint, KeySchema.reportsKey(document.workload())))
                     .map(all -> all.values().stream()
                             .flatMap(json -> InstanceReport.read(json).stream())

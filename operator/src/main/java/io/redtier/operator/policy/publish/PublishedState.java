@@ -24,6 +24,7 @@ final class PublishedState {
     private final DocumentSigner signer;
     private final Set<ClusterId> clusters = new TreeSet<>();
     private final Set<ClusterId> unproven = new TreeSet<>();
+    private final Set<ClusterId> proven = new TreeSet<>();
     private final UnchangedSince unchanged = new UnchangedSince();
     private final VolumeRefresh volumeRefresh = new VolumeRefresh();
     private final Map<PreviousLocation, PreviousLocations.Check> locationChecks = new HashMap<>();
@@ -100,6 +101,7 @@ final class PublishedState {
         clusters.clear();
         clusters.addAll(named);
         clusters.addAll(unremoved);
+        proven.retainAll(clusters);
     }
 
     /** Notes what an earlier operator has published. */
@@ -108,6 +110,12 @@ final class PublishedState {
         json = Generations.json(document);
         clusters.addAll(PublishedDocuments.clusters(document));
         unproven.addAll(recalled.unproven());
+        clusters.stream().filter(id -> !unproven.contains(id)).forEach(proven::add);
+    }
+
+    /** Returns the Redis servers that are known to have allowed the document. */
+    Set<ClusterId> proven() {
+        return proven;
     }
 
     /** The RedisClusters in the document on which nobody has said yet that the workload may have keys there. */
@@ -118,6 +126,7 @@ final class PublishedState {
     /** Notes that nothing is published. */
     void clear() {
         unproven.clear();
+        proven.clear();
         document = null;
         json = null;
         clusters.clear();

@@ -18,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * because it remembers endpoints, whose lookup can call the API server.
  */
 public final class QueueRedis {
+    private final String namespace;
     private final ClusterEndpoints endpoints;
     private final RedisDocuments redis;
     private final EndpointBackoff backoff;
@@ -32,7 +33,8 @@ public final class QueueRedis {
         }
     }
 
-    public QueueRedis(ClusterEndpoints endpoints, RedisDocuments redis, EndpointBackoff backoff) {
+    public QueueRedis(String namespace, ClusterEndpoints endpoints, RedisDocuments redis, EndpointBackoff backoff) {
+        this.namespace = namespace;
         this.endpoints = endpoints;
         this.redis = redis;
         this.backoff = backoff;
@@ -41,7 +43,7 @@ public final class QueueRedis {
     /** @param calls not empty; each reply must be a list */
     public List<List<?>> eval(String clusterName, List<LuaCall> calls) throws UnavailableException {
         ClusterId cluster = ClusterId.parse(clusterName);
-        ClusterEndpoints.Known known = found.computeIfAbsent(cluster, id -> endpoints.find(Set.of(id)));
+        ClusterEndpoints.Known known = found.computeIfAbsent(cluster, id -> endpoints.find(namespace, Set.of(id)));
         ClusterEndpoint endpoint = known.endpoints().get(cluster);
         if (endpoint == null) {
             throw new UnavailableException(cluster, known.problems().get(cluster));

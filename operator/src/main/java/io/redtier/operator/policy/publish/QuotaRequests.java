@@ -73,7 +73,7 @@ public class QuotaRequests {
             status.setError("the limit " + request.get().limit() + " is not in effect; see the Accepted condition");
             return status;
         }
-        carryOut(request.get(), limit.get(), status);
+        carryOut(policy.id().namespace(), request.get(), limit.get(), status);
         if (status.getError() == null && request.get().reset()) {
             onReset.accept(request.get());
         }
@@ -92,9 +92,9 @@ public class QuotaRequests {
                 .findFirst();
     }
 
-    private void carryOut(QuotaRequest request, LimitEntry limit, SubjectUsageStatus status) {
+    private void carryOut(String namespace, QuotaRequest request, LimitEntry limit, SubjectUsageStatus status) {
         ClusterId cluster = ClusterId.parse(limit.cluster());
-        ClusterEndpoints.Known known = endpoints.find(Set.of(cluster));
+        ClusterEndpoints.Known known = endpoints.find(namespace, Set.of(cluster));
         ClusterEndpoint endpoint = known.endpoints().get(cluster);
         if (endpoint == null) {
             status.setError(cluster.described() + ": " + known.problems().get(cluster) + "; try again later");

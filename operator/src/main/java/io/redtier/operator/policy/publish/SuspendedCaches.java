@@ -47,13 +47,13 @@ public class SuspendedCaches {
             CacheEntry earlier = before.caches().get(cache.getKey());
             return earlier == null || earlier.suspended() == cache.getValue().suspended();
         });
-        Map<String, String> failed = switched.isEmpty() ? Map.of() : emptying.empty(switched);
+        Map<String, String> failed = switched.isEmpty() ? Map.of() : emptying.empty(content.workload().namespace(), switched);
         if (failed.isEmpty()) {
             return content;
         }
         Map<String, CacheEntry> caches = new TreeMap<>(content.caches());
         failed.forEach((name, problem) -> {
-            if (!caches.get(name).suspended()) {
+            if (!caches.get(name).suspended() && hasSameClaim(caches.get(name), before.caches().get(name))) {
                 problems.put(
                         ClusterId.parse(caches.get(name).cluster()), "cache " + name + " stays suspended: " + problem);
                 caches.put(name, before.caches().get(name));
@@ -61,6 +61,13 @@ public class SuspendedCaches {
         });
         return PolicyDocument.of(content.workload(), content.clusters(), caches, content.locks(), content.limits())
                 .withQueues(content.queues());
+    }
+
+    /** Keeping an earlier entry with another claim would grant keys that the policy may no longer own. */
+    private static boolean hasSameClaim(CacheEntry one, CacheEntry other) {
+        return one.policy().equals(other.policy())
+                && one.cluster().equals(other.cluster())
+                && one.keyPrefix().equals(other.keyPrefix());
     }
 
     /** {@return what the status says from {@code suspend: false} on until all instances run that} */
@@ -86,7 +93,7 @@ public class SuspendedCaches {
         return !concerned
                 || known
                 || !isSettled(after)
-                || emptying.empty(CachePurge.inForce(policy, targets)).isEmpty();
+                || emptying.empty(policy.id().namespace(), CachePurge.inForce(policy, targets)).isEmpty();
     }
 
     private static boolean isSuspended(PolicyStatus status) {

@@ -5,9 +5,16 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.compiler.routes.RateLimitService;
+import io.redtier.compiler.rules.ClusterFacts;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.DocumentClaims;
+import io.redtier.compiler.rules.KeyClaim;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.Resolution;
 import io.redtier.compiler.rules.WorkloadInputs;
+import io.redtier.operator.acl.PrefixGrants;
+import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
@@ -19,6 +26,7 @@ import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.operator.policy.watch.RecentResults;
+import io.redtier.operator.policy.watch.TenantAccess;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.ServerRefusal;
 import io.redtier.runtime.document.KeySchema;
@@ -28,6 +36,8 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Publishes the policies of a workload: its ConfigMap, its binding Secret and its keys in Redis. Leaves alone what is
@@ -48,7 +58,7 @@ public class WorkloadPublisher {
     private final Map<Workload, PublishedState> states = new ConcurrentHashMap<>();
 
     /** One lock for each workload, so that a slow Redis delays only the workloads that use it. */
-    private final Cache<Workload, Object> locks =
+    private final Cache<String, Object> locks =
             Caffeine.newBuilder().weakValues().build();
 
     public WorkloadPublisher(
@@ -173,6 +183,35 @@ public class WorkloadPublisher {
         }
     }
 
+    /** Changes the key prefixes of a workload's user between two publications. */
+    void reduceGrants(Workload workload, ClusterId cluster, UnaryOperator<PrefixGrants> change) {
+        synchronized (lock(workload)) {
+            new StoredUser(watch, workload, cluster).reduce(change);
+        }
+    }
+
+    /** Applies {@code spec.access} to a user without writing to the workload's namespace, which can reject writes. */
+    void enforceAccess(Workload workload, ClusterId id) {
+        synchronized (lock(workload)) {
+            ClusterFacts cluster = watch.cluster(id).map(ClusterObject::facts).orElse(null);
+            if (cluster == null) {
+                return;
+            }
+            PublishedState state = state(workload);
+            boolean denied = new TenantAccess(watch, workload.namespace()).isDeniedBy(cluster);
+            Predicate<String> lost = prefix -> denied || Revocations.breaksRule(workload, cluster, prefix);
+            if (denied) {
+                state.users().remove(id);
+            } else {
+                reduceGrants(workload, id, grants -> grants.revoking(lost, clock.instant()));
+            }
+            Predicate<KeyClaim> kept = claim -> !claim.cluster().equals(id) || !lost.test(claim.prefix());
+            if (!watch.isHidden(workload.namespace()) && !watch.keyOwnership().grantedTo(workload).stream().allMatch(kept)) {
+                watch.inForce(workload, Optional.ofNullable(state.document()).map(document -> DocumentClaims.retain(document, kept)));
+            }
+        }
+    }
+
     /** Takes out of the binding of a workload without policies what users log in with that are gone. */
     public void trimBinding(Workload workload) {
         synchronized (lock(workload)) {
@@ -202,7 +241,8 @@ public class WorkloadPublisher {
         return state;
     }
 
+    /** Kinds that differ only in case have the same user and the same Secrets. */
     private Object lock(Workload workload) {
-        return locks.get(workload, any -> new Object());
+        return locks.get(WorkloadUser.name(workload), any -> new Object());
     }
 }

@@ -1,42 +1,46 @@
 package io.redtier.operator.policy.publish;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
 import io.redtier.compiler.rules.KeyPermissions;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.acl.PrefixGrants;
 import io.redtier.operator.acl.RandomPassword;
 import io.redtier.operator.acl.UserRemoval;
 import io.redtier.operator.acl.UserSecret;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.policy.model.ClusterConnection.PasswordChange;
 import io.redtier.operator.policy.model.ClusterObject;
-import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.ServerRefusal;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * The users of one workload, one on each RedisCluster that its document names and that asks for a password. Not
  * thread-safe: its workload's lock guards it.
  */
 public final class WorkloadUsers {
+
+    private static final Logger LOG = Logger.getLogger(WorkloadUsers.class);
 
     /** Annotation: when the password was replaced last. */
     private static final String ROTATED = "redtier.io/password-rotated-at";
@@ -47,7 +51,6 @@ public final class WorkloadUsers {
     private final Duration grace;
     private final Map<ClusterId, String> passwords = new HashMap<>();
     private final Map<ClusterId, Rotation> rotations = new HashMap<>();
-    private final Map<ClusterId, Map<String, Instant>> lastNeeded = new HashMap<>();
     private final Set<ClusterId> present;
 
     /** @param grace how long rights outlive the document that needed them, for instances that have it still */
@@ -57,6 +60,7 @@ public final class WorkloadUsers {
         this.clock = clock;
         this.grace = grace;
         this.present = new TreeSet<>(watch.userSecrets().clusters(workload));
+        present.removeIf(id -> secret(id).isEmpty());
     }
 
     /** The last change of the password: when it was, and the hash of the one before; both null if there was none. */
@@ -103,18 +107,15 @@ public final class WorkloadUsers {
      * @param prefixes of the keys that it needs now
      */
     AclUser define(ClusterObject cluster, ClusterId id, Login login, SortedSet<String> prefixes) {
+        PrefixGrants grants = stored(id).grants().needing(prefixes, clock.instant(), grace);
         AclUser user = AclUser.withPassword(
-                        login.user(), login.password(), WorkloadUser.rules(workload, withThoseOfBefore(id, prefixes)))
+                        login.user(), login.password(), WorkloadUser.rules(workload, new TreeSet<>(grants.permitted())))
                 .accepting(previousPassword(cluster, id));
         Secret desired = UserSecret.of(cluster.object(), workload, user);
         Optional.ofNullable(rotations.get(id))
                 .map(Rotation::at)
                 .ifPresent(at -> desired.getMetadata().getAnnotations().put(ROTATED, at));
-        Secret actual = secret(id).orElse(null);
-        if (!PublishedObjects.isAsDesired(desired, actual)
-                || UserSecret.leave(actual).isPresent()) {
-            watch.secrets().apply(desired);
-        }
+        stored(id).write(desired, grants);
         present.add(id);
         return user;
     }
@@ -145,11 +146,19 @@ public final class WorkloadUsers {
             boolean admitted = watch.cluster(id)
                     .filter(cluster -> inputs.admits(cluster.facts(), workload.namespace()))
                     .isPresent();
-            if (admitted) {
+            try {
+                if (admitted) {
                 Set<String> moved = before == null || now == null ? Set.of() : moved(before, id, now);
                 leave(id, new UserRemoval(clock.instant(), generation, moved), policies);
             } else {
                 remove(id);
+            }
+            } catch (KubernetesClientException e) {
+                // Any namespace can create a Secret that names this workload, and must not block its publication.
+                if (!ServerRefusal.is(e) || (before != null && KeyPermissions.of(before).containsKey(id))) {
+                    throw e;
+                }
+                LOG.warnf("Cannot release the Redis user of %s on %s: %s", PublishedNames.text(workload), id.described(), e.getMessage());
             }
         });
     }
@@ -176,25 +185,7 @@ public final class WorkloadUsers {
     }
 
     private void revoke(ClusterId id, String prefix) {
-        lastNeeded.computeIfAbsent(id, this::ofAnEarlierOperator).remove(prefix);
-        Optional<Secret> secret = secret(id);
-        Optional<AclUser> user = secret.flatMap(UserSecret::read);
-        Optional<ClusterObject> cluster = watch.cluster(id);
-        if (user.isEmpty() || cluster.isEmpty()) {
-            return;
-        }
-        SortedSet<String> prefixes =
-                new TreeSet<>(WorkloadUser.prefixes(user.get().rules()));
-        if (prefixes.remove(prefix)) {
-            AclUser restricted = new AclUser(
-                            user.get().name(), user.get().passwordHash(), WorkloadUser.rules(workload, prefixes))
-                    .accepting(user.get().secondPassword().orElse(null));
-            Secret desired = UserSecret.of(cluster.get().object(), workload, restricted);
-            Optional.ofNullable(
-                            secret.orElseThrow().getMetadata().getAnnotations().get(ROTATED))
-                    .ifPresent(at -> desired.getMetadata().getAnnotations().put(ROTATED, at));
-            watch.secrets().apply(desired);
-        }
+        stored(id).reduce(grants -> grants.revoking(prefix::equals, clock.instant()));
     }
 
     private void leave(ClusterId id, UserRemoval removal, Set<String> policies) {
@@ -207,7 +198,7 @@ public final class WorkloadUsers {
         Optional<AclUser> user = secret.flatMap(UserSecret::read);
         Optional<ClusterObject> cluster = watch.cluster(id);
         if (user.isPresent() && cluster.isPresent()) {
-            watch.secrets().apply(UserSecret.of(cluster.get().object(), workload, user.get(), removal));
+            stored(id).write(UserSecret.of(cluster.get().object(), workload, user.get(), removal), stored(id).grants());
         } else {
             remove(id);
         }
@@ -220,10 +211,9 @@ public final class WorkloadUsers {
 
     /** Takes the user away from a RedisCluster at once. */
     void remove(ClusterId cluster) {
-        secret(cluster).ifPresent(watch.secrets()::delete);
+        stored(cluster).remove(clock.instant());
         passwords.remove(cluster);
         rotations.remove(cluster);
-        lastNeeded.remove(cluster);
         present.remove(cluster);
     }
 
@@ -234,24 +224,12 @@ public final class WorkloadUsers {
         }
     }
 
-    private SortedSet<String> withThoseOfBefore(ClusterId cluster, SortedSet<String> prefixes) {
-        Map<String, Instant> needed = lastNeeded.computeIfAbsent(cluster, this::ofAnEarlierOperator);
-        Instant now = clock.instant();
-        prefixes.forEach(prefix -> needed.put(prefix, now));
-        needed.values().removeIf(last -> last.plus(grace).isBefore(now));
-        return new TreeSet<>(needed.keySet());
-    }
-
-    /** What it has by its Secret: when that was needed last is not known. */
-    private Map<String, Instant> ofAnEarlierOperator(ClusterId cluster) {
-        Map<String, Instant> needed = new TreeMap<>();
-        secret(cluster).flatMap(UserSecret::read).ifPresent(user -> WorkloadUser.prefixes(user.rules())
-                .forEach(prefix -> needed.put(prefix, clock.instant())));
-        return needed;
+    private StoredUser stored(ClusterId cluster) {
+        return new StoredUser(watch, workload, cluster);
     }
 
     private Optional<Secret> secret(ClusterId cluster) {
-        return Optional.ofNullable(watch.secrets().get(cluster.namespace(), UserSecret.name(cluster.name(), workload)));
+        return stored(cluster).secret();
     }
 
     /** The CachePolicies that have caches, locks or queues: what is begun there may last longer than a call. */

@@ -81,7 +81,7 @@ public class QueueMonitor {
         PolicyStatus last = before == null ? new PolicyStatus() : before;
         List<PreviousLocation> listed = PreviousBacklogs.listed(policy.id(), targets);
         PolicyPart part = published(policy, targets, listed);
-        QueueRedis redis = new QueueRedis(endpoints, documents, backoff);
+        QueueRedis redis = new QueueRedis(policy.id().namespace(), endpoints, documents, backoff);
         QueueRequestStatus answer = new QueueRequests(redis, clock)
                 .answer(
                         policy,

@@ -212,7 +212,7 @@ public class PolicyRecordings {
         String problem = null;
         for (String name : recorded.part().clusters()) {
             ClusterId cluster = ClusterId.parse(name);
-            ClusterEndpoints.Known known = endpoints.find(Set.of(cluster));
+            ClusterEndpoints.Known known = endpoints.find(recorded.policy().id().namespace(), Set.of(cluster));
             ClusterEndpoint endpoint = known.endpoints().get(cluster);
             if (endpoint == null) {
                 problem = cluster.described() + ": " + known.problems().get(cluster);

@@ -1,10 +1,10 @@
 package io.redtier.operator.policy.redis;
 
-import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ServerCommands;
 import io.redtier.operator.acl.WorkloadCommands;
+import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -12,7 +12,6 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.limit.SubjectUsage;
-import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.runtime.protocol.InfoReply;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,10 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
@@ -42,7 +42,7 @@ import redis.clients.jedis.params.SetParams;
 @ApplicationScoped
 public class RedisDocuments {
 
-    private static final int MOST_REDIRECTIONS = 2;
+    
 
     private static final Logger LOG = Logger.getLogger(RedisDocuments.class);
     // Whoever else may write there must not be able to fill the operator's memory.
@@ -90,11 +90,14 @@ public class RedisDocuments {
     /** The longest that a value may be loaded before it is stored with the generation from before. */
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
 
-    private final NodeConnector connector;
+    private static final Pattern BLOCKED_CLIENT =
+            Pattern.compile("(?m)^id=(\\d{1,18})(?>.*? flags=)[A-Za-z]{0,20}b(?>.*? user=)(\\S+)");
+
+    private final EndpointConnections connections;
 
     @Inject
     public RedisDocuments(NodeConnector connector) {
-        this.connector = connector;
+        this.connections = new EndpointConnections(connector);
     }
 
     public RedisDocuments(OperatorConfig config) {
@@ -107,8 +110,9 @@ public class RedisDocuments {
      * @param key of the document
      */
     Optional<String> read(ClusterEndpoint endpoint, String key) {
-        return at(
+        return connections.at(
                 endpoint,
+                List.of(key),
                 redis -> Optional.ofNullable((String) redis.eval(READ_TEXT, List.of(key), List.of(MOST_OF_A_TEXT))));
     }
 
@@ -123,7 +127,7 @@ public class RedisDocuments {
     /** @param room for how many bytes there is room, if that is less */
     public Optional<Map<String, String>> readHash(ClusterEndpoint endpoint, String key, long room) {
         long most = Math.min(room, MOST_OF_A_HASH);
-        Object answer = at(endpoint, redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
+        Object answer = connections.at(endpoint, List.of(key), redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
         if (!(answer instanceof List<?> parts)) {
             LOG.warnf("Ignoring %s on %s: it is larger than %d bytes or is not a hash", key, endpoint.host(), most);
             return Optional.empty();
@@ -140,7 +144,7 @@ public class RedisDocuments {
         List<String> arguments = fields.entrySet().stream()
                 .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
                 .toList();
-        at(endpoint, redis -> redis.eval(UPDATE_HASH, List.of(key), arguments));
+        connections.at(endpoint, List.of(key), redis -> redis.eval(UPDATE_HASH, List.of(key), arguments));
     }
 
     /** Writes a document and announces its generation on the channel of the same name. */
@@ -159,7 +163,7 @@ public class RedisDocuments {
 
     private void write(ClusterEndpoint endpoint, String key, String json, long generation, SetParams how) {
         // In mode Cluster the nodes tell each other what is published.
-        at(endpoint, redis -> {
+        connections.at(endpoint, List.of(key), redis -> {
             redis.set(key, json, how);
             return redis.publish(key, Long.toString(generation));
         });
@@ -167,9 +171,43 @@ public class RedisDocuments {
 
     /** Makes the user of a workload on a node what it is to be, at once and without cutting off who is logged in. */
     public void define(ClusterEndpoint endpoint, String address, AclUser user) {
-        try (Jedis redis = open(endpoint, node(endpoint, address))) {
+        try (Jedis redis = connections.open(endpoint, address)) {
             AclUser there = WorkloadCommands.on(ServerCommands.ofWorkloads(redis), user);
             redis.aclSetUser(there.name(), there.definition().toArray(String[]::new));
+        }
+    }
+
+    /** Returns the key prefixes that a Redis node permits, by user. */
+    public Map<String, List<String>> permittedPrefixes(ClusterEndpoint endpoint, String address) {
+        try (Jedis redis = connections.open(endpoint, address)) {
+            return redis.aclList().stream()
+                    .map(line -> List.of(line.split(" ", -1)))
+                    .filter(words -> words.size() > 1)
+                    .collect(Collectors.toMap(words -> words.get(1), WorkloadUser::prefixes, (one, other) -> one));
+        }
+    }
+
+    /**
+     * Lets the blocking commands of some users time out. Redis 7.0 would serve such a command without checking its keys again,
+     * any time after a revocation.
+     */
+    public void unblockClients(ClusterEndpoint endpoint, String address, Set<String> users) {
+        if (users.isEmpty()) {
+            return;
+        }
+        try (Jedis redis = connections.open(endpoint, address)) {
+            if (InfoReply.parse(redis.info("server")).version().startsWith("7.0.")) {
+                BLOCKED_CLIENT.matcher(redis.clientList()).results()
+                        .filter(client -> users.contains(client.group(2)))
+                        .forEach(client -> redis.clientUnblock(Long.parseLong(client.group(1))));
+            }
+        }
+    }
+
+    /** Deletes a user from a Redis node, which closes the user's connections. */
+    public void deleteUser(ClusterEndpoint endpoint, String address, String user) {
+        try (Jedis redis = connections.open(endpoint, address)) {
+            redis.aclDelUser(user);
         }
     }
 
@@ -183,13 +221,13 @@ public class RedisDocuments {
                 List.of(KeySchema.generationKey(keyPrefix, cache), KeySchema.generationCopyKey(keyPrefix, cache));
         String life = Long.toString(ttl.multipliedBy(2).plus(LONGEST_LOAD).toMillis());
         List<String> arguments = List.of(life, KeySchema.nearChannel(keyPrefix), cache + "!", "");
-        at(endpoint, redis -> redis.eval(START_GENERATION, keys, arguments));
+        connections.at(endpoint, keys, redis -> redis.eval(START_GENERATION, keys, arguments));
     }
 
     /** Returns what a subject has used of a limit, and then deletes the usage if {@code reset} is true. */
     public SubjectUsage.Usage readUsage(ClusterEndpoint endpoint, SubjectUsage subject, boolean reset) {
         byte[] key = subject.key().getBytes(StandardCharsets.UTF_8);
-        return at(endpoint, redis -> {
+        return connections.at(endpoint, List.of(subject.key()), redis -> {
             Object reply = redis.eval(LIMITS.getBytes(StandardCharsets.UTF_8), List.of(key), subject.arguments());
             if (reset) {
                 redis.del(key);
@@ -205,17 +243,18 @@ public class RedisDocuments {
      */
     public void invalidateTags(ClusterEndpoint endpoint, Map<String, CacheEntry> caches, long[] hashes) {
         TagCalls.Call log = TagCalls.invalidate(caches, hashes);
-        at(endpoint, redis -> redis.eval(TAG_LOG, log.keys(), log.arguments()));
+        connections.at(endpoint, log.keys(), redis -> redis.eval(TAG_LOG, log.keys(), log.arguments()));
         TagCalls.generations(caches)
-                .forEach(call -> at(endpoint, redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
+                .forEach(call -> connections.at(endpoint, call.keys(), redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
     }
 
     /** Runs scripts in order, on one connection for as long as their keys are on one Redis node. Returns their replies. */
     public List<Object> evalAll(ClusterEndpoint endpoint, List<LuaCall> calls) {
         List<Object> replies = new ArrayList<>();
+        List<String> keys = calls.stream().flatMap(call -> call.keys().stream()).toList();
         while (replies.size() < calls.size()) {
             List<LuaCall> rest = calls.subList(replies.size(), calls.size());
-            replies.addAll(at(endpoint, redis -> evalUntilMoved(redis, rest)));
+            replies.addAll(connections.at(endpoint, keys, redis -> evalUntilMoved(redis, rest)));
         }
         return replies;
     }
@@ -236,7 +275,7 @@ public class RedisDocuments {
     public OptionalLong evictedKeys(ClusterEndpoint endpoint) {
         long evicted = 0;
         for (String primary : endpoint.primaries()) {
-            try (Jedis redis = open(endpoint, node(endpoint, primary))) {
+            try (Jedis redis = connections.open(endpoint, primary)) {
                 InfoReply info = InfoReply.parse(redis.info("stats"));
                 if (!info.fields().containsKey("evicted_keys")) {
                     return OptionalLong.empty();
@@ -251,49 +290,6 @@ public class RedisDocuments {
 
     /** Removes a document; nothing happens if there is none. */
     void remove(ClusterEndpoint endpoint, String key) {
-        at(endpoint, redis -> redis.del(key));
-    }
-
-    private <T> T at(ClusterEndpoint endpoint, Function<Jedis, T> action) {
-        HostAndPort node = node(endpoint, endpoint.host());
-        for (int redirections = 0; ; redirections++) {
-            try (Jedis redis = open(endpoint, node)) {
-                try {
-                    return action.apply(redis);
-                } catch (JedisMovedDataException e) {
-                    if (redirections == MOST_REDIRECTIONS) {
-                        throw e;
-                    }
-                    node = endpoint.external() ? e.getTargetNode() : podAddress(e.getTargetNode(), redis);
-                }
-                if (!endpoint.hasNode(endpoint.external() ? node.toString() : node.getHost())) {
-                    // It may name anybody, who would be shown the password.
-                    throw new JedisDataException(
-                            endpoint.host() + " redirects to " + node + ", which is not a node of this "
-                                    + (endpoint.external() ? "ExternalRedis" : "RedisCluster"));
-                }
-            }
-        }
-    }
-
-    /** Translates an announced host name by asking the redirecting Redis node, because a DNS answer can be outdated. */
-    private static HostAndPort podAddress(HostAndPort target, Jedis redirecting) {
-        if (!target.getHost().endsWith(".svc")) {
-            return target;
-        }
-        return ClusterNode.parseAll(redirecting.clusterNodes()).stream()
-                .filter(node -> node.hostname().equals(target.getHost())
-                        && !node.slots().isEmpty())
-                .findFirst()
-                .map(node -> new HostAndPort(node.ip(), target.getPort()))
-                .orElse(target);
-    }
-
-    private Jedis open(ClusterEndpoint endpoint, HostAndPort node) {
-        return connector.open(node, endpoint.user(), endpoint.password(), endpoint.transport());
-    }
-
-    private static HostAndPort node(ClusterEndpoint endpoint, String address) {
-        return endpoint.external() ? HostAndPort.from(address) : new HostAndPort(address, RedisPorts.REDIS);
+        connections.at(endpoint, List.of(key), redis -> redis.del(key));
     }
 }

@@ -185,7 +185,7 @@ final class ClusterEviction implements EvictionScope {
 
     private Optional<ClusterEndpoint> endpoint() {
         return Optional.ofNullable(
-                services.endpoints().find(List.of(id)).endpoints().get(id));
+                services.endpoints().findForOwner(id).endpoints().get(id));
     }
 
     @Override

@@ -203,7 +203,7 @@ public class UsageMonitor {
                 KeyOwners owners =
                         PolicyOwners.on(redis.id(), redis.policies(), granted.getOrDefault(redis.id(), Set.of()));
                 // In a worker, because finding the endpoint may call the API server.
-                progress.round = CompletableFuture.supplyAsync(() -> endpoints.find(List.of(redis.id())), workers.of(redis.id().namespace()))
+progress.round = CompletableFuture.supplyAsync(() -> endpoints.findForOwner(redis.id()), workers.of(redis.id().namespace()))
                         .thenCompose(known -> sample(redis, known, progress.sampler, owners));
             }
         }

@@ -1,14 +1,15 @@
 package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.moves.MovedEntries;
 import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.DocumentClaims;
 import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.compiler.rules.KeyClaim;
 import io.redtier.compiler.rules.PublishedNames;
-import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
-import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -58,18 +59,11 @@ public final class PublishedDocuments {
     /**
      * A document that counts.
      *
-     * @param unproven the RedisClusters in it that did not exist. What it has there stays as it is until they do:
-     *     instances go on with it, but nobody has keys there for it
+     * @param unproven the Redis servers in it that did not exist, or that neither allowed the namespace nor had the workload's
+     *     user. Instances keep the entries on a missing Redis until it exists, but these entries grant nothing
+     * @param claims the key prefixes that the workload owns by it
      */
-    public record Recalled(PolicyDocument document, Set<ClusterId> unproven) {
-
-        /** Whose keys are whose by it. */
-        Set<KeyClaim> claims() {
-            return KeyClaim.of(document).stream()
-                    .filter(claim -> !unproven.contains(claim.cluster()))
-                    .collect(Collectors.toSet());
-        }
-    }
+    public record Recalled(PolicyDocument document, Set<ClusterId> unproven, Set<KeyClaim> claims) {}
 
     /**
      * Loads what was published before this operator started; empty if there is nothing that counts. A document counts only
@@ -81,9 +75,9 @@ public final class PublishedDocuments {
         Optional<PolicyDocument> document = parse(
                         watch.configMaps().get(workload.namespace(), PublishedNames.configMap(workload)))
                 .filter(found -> found.workload().equals(workload))
-                .filter(found -> found.clusters().keySet().stream().allMatch(name -> name.contains("/")))
+                .filter(DocumentClaims::areWellFormed)
                 .map(found -> withPermittedLocations(found, watch));
-        Optional<Recalled> recalled = document.map(found -> new Recalled(found, missing(found, watch)));
+        Optional<Recalled> recalled = document.map(found -> recalled(found, watch));
         Optional<KeyClaim> strange = recalled.stream()
                 .flatMap(found -> found.claims().stream())
                 .filter(claim -> !isAllowed(workload, claim, watch))
@@ -103,25 +97,35 @@ public final class PublishedDocuments {
                 .toList());
     }
 
-    private static Set<ClusterId> missing(PolicyDocument document, PolicyWatch watch) {
-        Set<ClusterId> clusters = clusters(document);
-        clusters.removeIf(id -> watch.cluster(id).isPresent());
-        return clusters;
+    private static Recalled recalled(PolicyDocument document, PolicyWatch watch) {
+        Workload workload = document.workload();
+        TenantAccess access = new TenantAccess(watch, workload.namespace());
+        Set<ClusterId> unproven = clusters(document);
+        unproven.removeIf(id -> access.allows(id)
+                || (watch.cluster(id).isPresent() && userSecret(workload, id, watch).isPresent()));
+        return new Recalled(
+                document,
+                unproven,
+                KeyClaim.of(document).stream()
+                        .filter(claim -> access.mayClaim(claim.cluster(), claim.prefix())
+                                || isPermitted(workload, claim, watch))
+                        .filter(claim -> !unproven.contains(claim.cluster()))
+                        .collect(Collectors.toSet()));
     }
 
     /** Without a password there are no users, and everybody may touch everything anyway. */
     private static boolean isAllowed(Workload workload, KeyClaim claim, PolicyWatch watch) {
-        boolean isOpen = watch.cluster(claim.cluster())
-                .filter(cluster -> cluster.connection().passwordSecret() == null)
+        return watch.cluster(claim.cluster()).filter(ClusterObject::isOpen).isPresent()
+                || isPermitted(workload, claim, watch);
+    }
+
+    private static boolean isPermitted(Workload workload, KeyClaim claim, PolicyWatch watch) {
+        return userSecret(workload, claim.cluster(), watch)
+                .filter(secret -> UserSecret.grants(secret).permitted().contains(claim.prefix()))
                 .isPresent();
-        return isOpen
-                || Optional.ofNullable(watch.secrets()
-                                .get(
-                                        claim.cluster().namespace(),
-                                        UserSecret.name(claim.cluster().name(), workload)))
-                        .flatMap(UserSecret::read)
-                        .map(AclUser::rules)
-                        .filter(rules -> rules.contains(WorkloadUser.keys(claim.prefix())))
-                        .isPresent();
+    }
+
+    private static Optional<Secret> userSecret(Workload workload, ClusterId cluster, PolicyWatch watch) {
+        return Optional.ofNullable(watch.secrets().get(cluster.namespace(), UserSecret.name(cluster.name(), workload)));
     }
 }
