@@ -21,7 +21,7 @@ public interface PolicyConditions {
                 "A workload or route does not exist in the policy's namespace, or the operator cannot read that kind of route.");
         Reason CLUSTER_NOT_FOUND = TYPE.problem("ClusterNotFound", "The RedisCluster or ExternalRedis does not exist.");
         Reason NOT_ALLOWED = TYPE.problem(
-                        "NotAllowed", "The RedisCluster or ExternalRedis does not allow policies from this namespace.")
+                        "NotAllowed", "The RedisCluster or ExternalRedis does not allow policies from this namespace, or not with this key prefix.")
                 .stalls();
         Reason UNSAFE_EVICTION = TYPE.problem(
                         "UnsafeEviction",
@@ -32,6 +32,9 @@ public interface PolicyConditions {
         Reason WAITING_FOR_PROMOTION = TYPE.problem(
                 "WaitingForPromotion",
                 "The RedisCluster still follows its source. The policy takes effect after the [promotion](migrate.md#how-policies-move).");
+        Reason WAITING_FOR_REVOCATION = TYPE.problem(
+                "WaitingForRevocation",
+                "The operator is revoking the permissions of the key prefix's [previous owner](policies.md#when-a-prefix-changes-owner).");
         Reason SOURCE_STILL_IN_USE = TYPE.problem(
                         "SourceStillInUse",
                         "The policy would move locks, queues or write-behind caches to a copy, but a policy of the same workload still uses the source.")

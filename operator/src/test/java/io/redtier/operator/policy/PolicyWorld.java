@@ -87,6 +87,7 @@ public final class PolicyWorld implements AutoCloseable {
     private WatchedNamespaces namespaces =
             new WatchedNamespaces(Settings.with(Map.of()).operator());
     private Clock reportClock = Clock.systemUTC();
+    private final Map<String, String> overrides = new HashMap<>();
     private Operator operator;
     private SidecarEvictions evictions;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -129,6 +130,7 @@ public final class PolicyWorld implements AutoCloseable {
                 "redtier.policy.namespace-reports",
                 Integer.toString(MOST_OF_REPORTS)));
         properties.put("redtier.policy.backlog-every", "500ms");
+        properties.putAll(overrides);
         Settings settings = Settings.with(properties);
         Clock clock = Clock.systemUTC();
         PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
@@ -215,6 +217,11 @@ public final class PolicyWorld implements AutoCloseable {
     /** Restarts the operator with another clock for the reports of instances. */
     void restartOperator(Clock clock) {
         restartOperator(() -> reportClock = clock);
+    }
+
+    /** Restarts the operator with another setting, which stays for the rest of the test class. */
+    void restartOperator(String property, String value) {
+        restartOperator(() -> overrides.put(property, value));
     }
 
     /** The same when something happens while there is none. */

@@ -64,6 +64,7 @@ public class PolicyWatch {
     private PublishedMaps publishedMaps;
     private final ReadAfterWriteCache<ConfigMap> configMaps;
     private final ReadAfterWriteCache<Secret> secrets;
+    private final UserGrants userGrants;
     private final WatchScope scope;
     private final NamespaceLabels namespaceLabels;
     private final Installation installation;
@@ -92,6 +93,7 @@ public class PolicyWatch {
                 (namespace, name) -> clusters.allowedSecret(namespace, name));
         this.configMaps = new ReadAfterWriteCache<>(client, (namespace, name) -> publishedObjects.get(namespace, name));
         this.secrets = new ReadAfterWriteCache<>(client, (namespace, name) -> ownSecrets.get(namespace, name));
+        this.userGrants = new UserGrants(secrets, keyPrefixOwnership, affectedPolicies::released);
     }
 
     /**
@@ -143,6 +145,7 @@ public class PolicyWatch {
                     if (after == null) {
                         secrets.gone(before);
                     }
+                    userGrants.changed(before == null ? after : before);
                     affectedPolicies.secretChanged(before == null ? after : before);
                 });
         userSecrets = new UserSecrets(ownSecrets);
@@ -157,6 +160,7 @@ public class PolicyWatch {
             throw e;
         }
         policyObjects.fillIndex();
+        userGrants.fill(ownSecrets.all());
         declaredCaches.clear();
         published()
                 // Those without a policy, too: their instances use the keys until the document is withdrawn.
@@ -168,7 +172,7 @@ public class PolicyWatch {
     private void recall(Workload workload) {
         Optional<Recalled> recalled = PublishedDocuments.load(workload, this);
         keyPrefixOwnership.recall(workload, recalled.map(Recalled::claims).orElse(Set.of()));
-        declaredCaches.published(workload, recalled.map(Recalled::document));
+        declaredCaches.published(workload, recalled.map(Recalled::document).map(keyPrefixOwnership::ownedPart));
     }
 
     /** Whether a watched namespace is inaccessible, so that its objects are unknown. */
@@ -246,7 +250,7 @@ public class PolicyWatch {
     /** Notes what is in force for a workload; who waits for keys that it has no longer is looked at again. */
     public void inForce(Workload workload, Optional<PolicyDocument> document) {
         keyPrefixOwnership.published(workload, document).forEach(affectedPolicies::released);
-        declaredCaches.published(workload, document);
+        declaredCaches.published(workload, document.map(keyPrefixOwnership::ownedPart));
     }
 
     /** Whether a workload exists. */
@@ -320,6 +324,11 @@ public class PolicyWatch {
     /** The users of workloads. */
     public UserSecrets userSecrets() {
         return userSecrets;
+    }
+
+    /** Returns the key prefixes of the users of workloads. */
+    public UserGrants userGrants() {
+        return userGrants;
     }
 
     /** A policy object as last seen; null if there is none. */
