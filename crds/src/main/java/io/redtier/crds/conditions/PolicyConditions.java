@@ -45,6 +45,10 @@ public interface PolicyConditions {
         ConditionType TYPE = goodIfTrue("Enforced", "Whether all instances of the workloads apply the current policy.");
         Reason ENFORCED = TYPE.isTrue("Enforced", "All live instances have loaded the policy.")
                 .event(PolicyEvent.POLICY_ENFORCED);
+        Reason CREDENTIALS_READY = TYPE.isTrue(
+                        "CredentialsReady",
+                        "The policy has only a `keyPrefix`, and Redis accepts the credentials in the binding Secret. No instance has to report.")
+                .event(PolicyEvent.POLICY_ENFORCED);
         Reason NOT_ACCEPTED = TYPE.problem(
                 "NotAccepted",
                 "The current version of the policy is not accepted; see the condition `Accepted`. An earlier version may still be in effect.");
