@@ -14,11 +14,6 @@ import lombok.Data;
 
 /** What caches, locks and queues the selected workloads have. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(
-        value =
-                "(has(self.caches) && self.caches.size() > 0) || (has(self.locks) && self.locks.size() > 0) || (has(self.queues) && self.queues.size() > 0)",
-        message =
-                "a CachePolicy requires at least one entry in caches, locks or queues, for example caches: {products: {ttl: 1h}}")
 @SchemaCustomizer(value = MapLists.class, input = "targetRefs[group,kind,name]")
 @Data
 public class CachePolicySpec {
@@ -39,7 +34,8 @@ public class CachePolicySpec {
     @JsonPropertyDescription(
             "Prefix of every Redis key of this policy, for example \"catalog:\". It must not overlap the prefix of "
                     + "another policy on the same RedisCluster. It can contain only letters, digits and . _ - / : and must end "
-                    + "with a colon.")
+                    + "with a colon. A policy without caches, locks and queues gives its workloads credentials for this prefix, "
+                    + "which any Redis client can use.")
     @Required
     @Size(min = 2, max = 64)
     @ValidationRule(

@@ -65,6 +65,7 @@ public record LocalRedis(String endpoint, boolean tls, Map<String, String> crede
         clusters.replaceAll((name, cluster) -> local);
         return PolicyDocument.of(document.workload(), clusters, document.caches(), document.locks(), document.limits())
                 .withQueues(document.queues())
+                .withPrefixes(document.prefixes())
                 .withGateway(document.gateway());
     }
 

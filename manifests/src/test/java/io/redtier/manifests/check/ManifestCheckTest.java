@@ -90,6 +90,14 @@ class ManifestCheckTest {
     }
 
     @Test
+    void aPrefixOnlyPolicyIsValidAndClaimsItsPrefix() {
+        String prefixOnly = CACHES.substring(0, CACHES.indexOf("  caches:")).replace("  name: catalog", "  name: own") + "---\n";
+
+        assertThat(check(prefixOnly + REDIS + WORKLOAD, true).findings()).isEmpty();
+        assertThat(found(prefixOnly + CACHES + REDIS, Severity.error)).singleElement().asString().contains("overlaps", "shop/own");
+    }
+
+    @Test
     void recommendsEvictingCachedValuesWithoutAWarning() {
         String unset = REDIS.replace(", evictCachedValues: false", "");
         assertThat(check(WORKLOAD + CACHES + unset, true).findings())

@@ -13,6 +13,7 @@ import io.redtier.operator.policy.publish.WorkloadPublisher;
 import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
 import io.redtier.operator.policy.status.PolicyAncestors;
 import io.redtier.operator.policy.status.PolicyStatuses;
+import io.redtier.operator.policy.status.PrefixOnlyStatus;
 import io.redtier.operator.policy.status.SidecarWarnings;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.Workload;
@@ -111,8 +112,14 @@ final class PolicyPublication {
                         SidecarWarnings.of(
                                 policy, workload, watch.injectedPods().of(workload))
                                 .stream(),
-                        reports.warnings(workload).stream())
+                        Stream.concat(reports.warnings(workload).stream(), isolationWarnings(policy)))
                 .toList();
+    }
+
+    private Stream<String> isolationWarnings(Policy policy) {
+        return policy.clusters().stream()
+                .flatMap(id -> watch.cluster(id).stream())
+                .flatMap(cluster -> PrefixOnlyStatus.warning(policy, cluster.connection()).stream());
     }
 
     /** No watched object changes when a CRD is installed. */

@@ -72,6 +72,26 @@ class BindingTest {
                 .hasSameSizeAs(before.data());
     }
 
+    @Test
+    void aPrefixOnlyPolicyGetsTheSettingsOfItsMode() {
+        assertThat(forClients(Mode.Sentinel))
+                .containsEntry("key-prefix", "carts:")
+                .containsEntry("sentinel-host", "a-sentinel.shop.svc")
+                .containsEntry("sentinel-port", "26379")
+                .containsEntry("primary-name", "a")
+                .doesNotContainKey("cluster.nodes");
+        assertThat(forClients(Mode.Cluster))
+                .containsEntry("cluster.nodes", "a.shop.svc:6379")
+                .doesNotContainKey("sentinel-host");
+    }
+
+    private static Map<String, String> forClients(Mode mode) {
+        ClusterFacts cluster = cluster("a", mode);
+        Binding binding = new Binding(null, Map.of(cluster.id(), "carts:"));
+        binding.add(cluster, login("one"), Map.of());
+        return decoded(binding.data());
+    }
+
     private static Login login(String password) {
         return new Login("redtier-app.shop.deployment.catalog", password);
     }

@@ -31,7 +31,7 @@ final class PrepareRollbackCommand extends NamespacesCommand {
             String resource = kind.resource().replaceFirst("\\.", "." + ApiVersions.STORAGE + ".");
             for (JsonNode object : kubectl.list(resource, WITH_MANAGED_FIELDS)) {
                 String subject = kind + " " + Kubectl.namespace(object) + "/" + Kubectl.name(object);
-                for (String blocker : kind == Kind.RedisCluster ? RollbackBlockers.of(object) : List.<String>of()) {
+                for (String blocker : blockers(kind, object)) {
                     terminal.say("error: " + subject + " cannot be rolled back: " + blocker);
                     blocked++;
                 }
@@ -52,7 +52,7 @@ final class PrepareRollbackCommand extends NamespacesCommand {
         }
         if (blocked > 0) {
             throw new PluginFailure(
-                    ExitCode.FAILED, "do not roll back: versions before 1.1.0 cannot manage the RedisClusters above");
+                    ExitCode.FAILED, "do not roll back: versions before 1.1.0 cannot manage the objects above");
         }
         if (failed > 0) {
             throw new PluginFailure(
@@ -64,6 +64,14 @@ final class PrepareRollbackCommand extends NamespacesCommand {
                         : "namespace " + kubectl.namespace() + "; add -A for all namespaces")
                 + ". Objects changed: " + changed + "."));
         return ExitCode.OK;
+    }
+
+    private static List<String> blockers(Kind kind, JsonNode object) {
+        return switch (kind) {
+            case RedisCluster -> RollbackBlockers.of(object);
+            case CachePolicy -> RollbackBlockers.ofCachePolicy(object);
+            default -> List.of();
+        };
     }
 
     /** Returns whether the object was changed. The operator may update its status meanwhile, which fails the patch. */

@@ -133,6 +133,7 @@ public record KeyOwner(String what, String subject, String policy, String redisC
             document.caches().values().forEach(one -> all.add(prefix(one.keyPrefix(), one.policy(), one.cluster())));
             document.locks().values().forEach(one -> all.add(prefix(one.keyPrefix(), one.policy(), one.cluster())));
             document.queues().values().forEach(one -> all.add(prefix(one.keyPrefix(), one.policy(), one.cluster())));
+            document.prefixes().forEach((policy, one) -> all.add(prefix(one.keyPrefix(), policy, one.cluster())));
             return all;
         }
 

@@ -23,6 +23,7 @@ final class KnownSecrets {
             "mode",
             "tls",
             "username",
+            "key-prefix",
             "primary-name",
             "sentinel-host",
             "sentinel-port",

@@ -3,8 +3,9 @@ package io.redtier.kubectl.rollback;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Finds the settings with which an operator before 1.1.0 would break a RedisCluster. Pure. */
+/** Finds the settings with which an earlier operator would break a RedisCluster or an app. Pure. */
 public final class RollbackBlockers {
 
     private static final String PERMANENT = " is immutable; migrate the data to a RedisCluster without it";
@@ -26,5 +27,13 @@ public final class RollbackBlockers {
             blockers.add("spec.cluster.announceHostnames is true; remove it first");
         }
         return blockers;
+    }
+
+    /** Returns why an operator before 1.3.0 would revoke the credentials of a CachePolicy, with the remedy. */
+    public static List<String> ofCachePolicy(JsonNode policy) {
+        return Stream.of("caches", "locks", "queues").allMatch(field -> policy.path("spec").path(field).isEmpty())
+                ? List.of("spec has only a keyPrefix, to which versions before 1.3.0 grant no access; add a cache as"
+                        + " docs/upgrade.md describes")
+                : List.of();
     }
 }

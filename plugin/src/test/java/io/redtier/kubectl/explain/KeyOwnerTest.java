@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PrefixEntry;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class KeyOwnerTest {
@@ -37,6 +39,13 @@ class KeyOwnerTest {
     void anotherKeyHasAtMostAPrefix() {
         assertThat(what("catalog:old:{1}")).isEqualTo("key prefix catalog:, but no cache, lock or queue");
         assertThat(KeyOwner.of("orders:{1}", List.of(document))).isEmpty();
+    }
+
+    @Test
+    void aPrefixOnlyPolicyOwnsItsKeys() {
+        PolicyDocument carts = document.withPrefixes(Map.of("shop/carts", new PrefixEntry("shop/shop", "carts:")));
+
+        assertThat(KeyOwner.of("carts:ann", List.of(carts))).map(KeyOwner::policy).containsExactly("shop/carts");
     }
 
     private String what(String key) {

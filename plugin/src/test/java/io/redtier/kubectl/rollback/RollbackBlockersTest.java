@@ -26,6 +26,14 @@ class RollbackBlockersTest {
                 .isEmpty();
     }
 
+    @Test
+    void namesACachePolicyWithOnlyAPrefix() throws IOException {
+        ObjectMapper json = new ObjectMapper();
+
+        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"caches\": {}}}"))).hasSize(1);
+        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"locks\": {\"a\": {}}}}"))).isEmpty();
+    }
+
     private static List<String> blockers(String spec) throws IOException {
         return RollbackBlockers.of(new ObjectMapper()
                 .readTree(("{'metadata': {'name': 'shop'}, 'spec': {" + spec + "}}").replace('\'', '"')));

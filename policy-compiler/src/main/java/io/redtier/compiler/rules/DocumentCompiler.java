@@ -10,6 +10,7 @@ import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.OverBudget;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.document.PrefixEntry;
 import io.redtier.runtime.document.QueueEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -189,9 +190,10 @@ public final class DocumentCompiler {
         Map<String, CacheEntry> caches = new HashMap<>(part.caches());
         caches.replaceAll((name, cache) -> OverBudget.mark(cache, isOverBudget(cache, inputs)));
         clusters.putAll(
-                SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits()), inputs));
+                SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits(), part.prefixes()), inputs));
         return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
-                .withQueues(part.queues());
+                .withQueues(part.queues())
+                .withPrefixes(part.prefixes());
     }
 
     private static boolean isOverBudget(CacheEntry cache, WorkloadInputs inputs) {
@@ -213,6 +215,7 @@ public final class DocumentCompiler {
         private final Map<String, LockEntry> locks = new HashMap<>();
         private final Map<String, QueueEntry> queues = new HashMap<>();
         private final Map<String, LimitEntry> limits = new HashMap<>();
+        private final Map<String, PrefixEntry> prefixes = new HashMap<>();
 
         /** {@return what of it was not there} */
         PolicyPart add(PolicyPart part) {
@@ -220,7 +223,8 @@ public final class DocumentCompiler {
                     add(caches, part.caches()),
                     add(locks, part.locks()),
                     add(queues, part.queues()),
-                    add(limits, part.limits()));
+                    add(limits, part.limits()),
+                    add(prefixes, part.prefixes()));
         }
 
         private static <T> Map<String, T> add(Map<String, T> all, Map<String, T> some) {
@@ -234,7 +238,7 @@ public final class DocumentCompiler {
         }
 
         PolicyPart sum() {
-            return new PolicyPart(caches, locks, queues, limits);
+            return new PolicyPart(caches, locks, queues, limits, prefixes);
         }
     }
 }

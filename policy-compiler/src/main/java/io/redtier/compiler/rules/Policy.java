@@ -124,6 +124,8 @@ public record Policy(
         public enum Purpose {
             /** The policy's own {@code clusterRef}, for whatever names no other. */
             DEFAULT,
+            /** The keys of a CachePolicy that has no caches, locks or queues. */
+            PREFIX,
             CACHE,
             /** A cache whose changes are written later. */
             WRITE_BEHIND,

@@ -4,6 +4,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PrefixEntry;
 import io.redtier.runtime.document.QueueEntry;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +19,14 @@ import java.util.function.Predicate;
  * @param locks by name
  * @param queues by name
  * @param limits by name
+ * @param prefixes of the policies that have only a key prefix, by policy
  */
 public record PolicyPart(
         Map<String, CacheEntry> caches,
         Map<String, LockEntry> locks,
         Map<String, QueueEntry> queues,
-        Map<String, LimitEntry> limits) {
+        Map<String, LimitEntry> limits,
+        Map<String, PrefixEntry> prefixes) {
 
     /** Contributes nothing. */
     public static final PolicyPart EMPTY = new PolicyPart(Map.of(), Map.of(), Map.of(), Map.of());
@@ -33,18 +36,36 @@ public record PolicyPart(
         locks = Map.copyOf(locks);
         queues = Map.copyOf(queues);
         limits = Map.copyOf(limits);
+        prefixes = Map.copyOf(prefixes);
+    }
+
+    /** Creates a part without prefix-only policies. */
+    public PolicyPart(
+            Map<String, CacheEntry> caches,
+            Map<String, LockEntry> locks,
+            Map<String, QueueEntry> queues,
+            Map<String, LimitEntry> limits) {
+        this(caches, locks, queues, limits, Map.of());
+    }
+
+    /** Returns all entries of a document. */
+    public static PolicyPart allOf(PolicyDocument document) {
+        return new PolicyPart(
+                document.caches(), document.locks(), document.queues(), document.limits(), document.prefixes());
     }
 
     /** What {@code policy} contributed to {@code document}. */
     public static PolicyPart of(PolicyId policy, PolicyDocument document) {
         String source = policy.source();
+        PrefixEntry prefix = document.prefixes().get(source);
         // A CachePolicy and a RateLimitPolicy may share a name; what an entry is tells whose it is.
         return policy.kind() == PolicyKind.CACHE
                 ? new PolicyPart(
                         selected(document.caches(), cache -> source.equals(cache.policy())),
                         selected(document.locks(), lock -> source.equals(lock.policy())),
                         selected(document.queues(), queue -> source.equals(queue.policy())),
-                        Map.of())
+                        Map.of(),
+                        prefix == null ? Map.of() : Map.of(source, prefix))
                 : new PolicyPart(
                         Map.of(),
                         Map.of(),
@@ -58,7 +79,8 @@ public record PolicyPart(
                 minus(caches, other.caches),
                 minus(locks, other.locks),
                 minus(queues, other.queues),
-                minus(limits, other.limits));
+                minus(limits, other.limits),
+                minus(prefixes, other.prefixes));
     }
 
     /** The part without the entries on the given clusters. */
@@ -67,7 +89,8 @@ public record PolicyPart(
                 selected(caches, cache -> !clusters.contains(cache.cluster())),
                 selected(locks, lock -> !clusters.contains(lock.cluster())),
                 selected(queues, queue -> !clusters.contains(queue.cluster())),
-                selected(limits, limit -> !clusters.contains(limit.cluster())));
+                selected(limits, limit -> !clusters.contains(limit.cluster())),
+                selected(prefixes, prefix -> !clusters.contains(prefix.cluster())));
     }
 
     /** The clusters that the entries name, as a document names them, sorted. */
@@ -77,11 +100,12 @@ public record PolicyPart(
         locks.values().forEach(lock -> clusters.add(lock.cluster()));
         queues.values().forEach(queue -> clusters.add(queue.cluster()));
         limits.values().forEach(limit -> clusters.add(limit.cluster()));
+        prefixes.values().forEach(prefix -> clusters.add(prefix.cluster()));
         return clusters;
     }
 
     public boolean isEmpty() {
-        return caches.isEmpty() && locks.isEmpty() && queues.isEmpty() && limits.isEmpty();
+        return caches.isEmpty() && locks.isEmpty() && queues.isEmpty() && limits.isEmpty() && prefixes.isEmpty();
     }
 
     private static <E> Map<String, E> selected(Map<String, E> entries, Predicate<E> condition) {

@@ -22,12 +22,14 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PrefixEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Reads a policy object. The entries of its spec are those of the document plus where they come from, so the document's
@@ -176,7 +178,8 @@ validation,
 
     private static List<ClusterUse> uses(PolicyId id, JsonNode spec) {
         List<ClusterUse> uses = new ArrayList<>();
-        uses.add(new ClusterUse("spec.clusterRef", cluster(id, spec, spec), Purpose.DEFAULT));
+        Purpose ofPolicy = isPrefixOnly(id, spec) ? Purpose.PREFIX : Purpose.DEFAULT;
+        uses.add(new ClusterUse("spec.clusterRef", cluster(id, spec, spec), ofPolicy));
         eachEntry(
                 spec,
                 id.kind(),
@@ -185,6 +188,11 @@ validation,
                         cluster(id, spec, entry.getValue()),
                         purpose(section, entry.getValue()))));
         return uses;
+    }
+
+    private static boolean isPrefixOnly(PolicyId id, JsonNode spec) {
+        return id.kind() == PolicyKind.CACHE
+                && Stream.of(Section.values()).allMatch(section -> spec.path(section.field).isEmpty());
     }
 
     private static Purpose purpose(Section section, JsonNode entry) {
@@ -203,6 +211,10 @@ validation,
     }
 
     private static PolicyPart part(PolicyId id, JsonNode spec, String keyPrefix, List<String> errors) {
+        if (isPrefixOnly(id, spec)) {
+            PrefixEntry prefix = new PrefixEntry(cluster(id, spec, spec).text(), keyPrefix);
+            return new PolicyPart(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(id.source(), prefix));
+        }
         PolicyFragment document = new PolicyFragment(id);
         eachEntry(spec, id.kind(), (section, entry) -> {
             ObjectNode content =

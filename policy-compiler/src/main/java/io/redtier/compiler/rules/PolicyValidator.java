@@ -90,7 +90,7 @@ final class PolicyValidator {
                 evicts(use, cluster, "jobs", "the queue").or(() -> forgets(use, cluster, "jobs", "the queue"));
             case WRITE_BEHIND ->
                 evicts(use, cluster, UNWRITTEN, "the cache").or(() -> forgets(use, cluster, UNWRITTEN, "the cache"));
-            case DEFAULT, CACHE, LIMIT -> Optional.empty();
+            case DEFAULT, PREFIX, CACHE, LIMIT -> Optional.empty();
         };
     }
 

@@ -103,7 +103,7 @@ final class ServerRequirements {
                         Optional.ofNullable(published.caches().get(name))
                                 .filter(cache -> cache.strategy() == CacheEntry.Strategy.WriteBehind)
                                 .map(CacheEntry::cluster);
-                    case DEFAULT, CACHE, LIMIT -> Optional.empty();
+                    case DEFAULT, PREFIX, CACHE, LIMIT -> Optional.empty();
                 };
         return cluster.filter(use.cluster().text()::equals).isPresent();
     }

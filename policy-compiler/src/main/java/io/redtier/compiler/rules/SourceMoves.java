@@ -108,15 +108,11 @@ final class SourceMoves {
      * later ExternalRedis may use for another server.
      */
     private static boolean hasMoved(String source, String copy, PolicyPart entries, PolicyDocument published) {
-        PolicyPart before = entriesOf(published);
+        PolicyPart before = PolicyPart.allOf(published);
         PolicyPart onSource = before.without(before.notOn(Set.of(source)));
         PolicyPart moved = entries.without(entries.without(onSource));
         return moved.clusters().contains(copy)
                 || copy.equals(published.clusterAliases().get(source));
-    }
-
-    private static PolicyPart entriesOf(PolicyDocument document) {
-        return new PolicyPart(document.caches(), document.locks(), document.queues(), document.limits());
     }
 
     /** An alias stays until the first policy change after the ExternalRedis was deleted, so that no instance misses it. */
@@ -129,6 +125,6 @@ final class SourceMoves {
         }
         return !published.clusterAliases().containsKey(source.text())
                 || inputs.clusters().containsKey(source)
-                || entries.equals(entriesOf(published));
+                || entries.equals(PolicyPart.allOf(published));
     }
 }

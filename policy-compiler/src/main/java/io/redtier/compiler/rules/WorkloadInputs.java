@@ -61,11 +61,11 @@ public record WorkloadInputs(
         if (published == null || doubtful.isEmpty()) {
             return this;
         }
-        PolicyPart rest = new PolicyPart(published.caches(), published.locks(), published.queues(), published.limits())
-                .notOn(doubtful);
+        PolicyPart rest = PolicyPart.allOf(published).notOn(doubtful);
         PolicyDocument believed = PolicyDocument.of(
                         published.workload(), published.clusters(), rest.caches(), rest.locks(), rest.limits())
                 .withQueues(rest.queues())
+                .withPrefixes(rest.prefixes())
                 .withGateway(published.gateway())
                 .withGeneration(published.generation());
         return new WorkloadInputs(

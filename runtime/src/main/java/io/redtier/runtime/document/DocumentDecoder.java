@@ -80,7 +80,12 @@ final class DocumentDecoder {
                 root.entries("queues", NAME, NAME_RULE, (name, node) -> queue(node)),
                 limits(root, gateway == null ? NAME : QUALIFIED_NAME),
                 gateway,
-                root.objects("previousLocations", DocumentDecoder::previousLocation));
+                root.objects("previousLocations", DocumentDecoder::previousLocation),
+                root.entries(
+                        "prefixes",
+                        CLUSTER_NAME,
+                        "use <namespace>/<name>",
+                        (name, node) -> new PrefixEntry(clusterOf(node), keyPrefix(node))));
     }
 
     private static PreviousLocation previousLocation(DocumentNode node) {

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param limits        rate limits by name
  * @param gateway       the routes of a rate-limit service; null in the document of any other workload
  * @param previousLocations where entries may have unfinished work, the oldest first; versions before 1.2.0 ignore them
+ * @param prefixes      the CachePolicies with only a key prefix, by {@code <namespace>/<name>}; versions before 1.3.0 ignore them
  */
 public record PolicyDocument(
         int schemaVersion,
@@ -35,7 +36,8 @@ public record PolicyDocument(
         Map<String, QueueEntry> queues,
         Map<String, LimitEntry> limits,
         @JsonInclude(JsonInclude.Include.NON_NULL) GatewayEntry gateway,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PreviousLocation> previousLocations) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PreviousLocation> previousLocations,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, PrefixEntry> prefixes) {
 
     /** The only schema version there is. */
     public static final int SCHEMA_VERSION = 1;
@@ -53,6 +55,23 @@ public record PolicyDocument(
         queues = sorted(queues);
         limits = sorted(limits);
         previousLocations = previousLocations == null ? List.of() : List.copyOf(previousLocations);
+        prefixes = prefixes == null ? Map.of() : sorted(prefixes);
+    }
+
+    /** Creates a document without prefix-only policies. */
+    public PolicyDocument(
+            int schemaVersion,
+            long generation,
+            String revision,
+            Workload workload,
+            Map<String, ClusterEntry> clusters,
+            Map<String, CacheEntry> caches,
+            Map<String, LockEntry> locks,
+            Map<String, QueueEntry> queues,
+            Map<String, LimitEntry> limits,
+            GatewayEntry gateway,
+            List<PreviousLocation> previousLocations) {
+        this(schemaVersion, generation, revision, workload, clusters, caches, locks, queues, limits, gateway, previousLocations, Map.of());
     }
 
     /** Creates a document without previous locations. */
@@ -127,7 +146,8 @@ public record PolicyDocument(
                 newQueues,
                 limits,
                 gateway,
-                previousLocations);
+                previousLocations,
+                prefixes);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
@@ -144,7 +164,8 @@ public record PolicyDocument(
                 queues,
                 limits,
                 newGateway,
-                previousLocations);
+                previousLocations,
+                prefixes);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
@@ -154,7 +175,17 @@ public record PolicyDocument(
             return this;
         }
         PolicyDocument unnamed = new PolicyDocument(
-                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, locations);
+                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, locations, prefixes);
+        return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
+    }
+
+    /** Returns this document with other prefix-only policies, and with the revision of the new content. */
+    public PolicyDocument withPrefixes(Map<String, PrefixEntry> newPrefixes) {
+        if (newPrefixes.equals(prefixes)) {
+            return this;
+        }
+        PolicyDocument unnamed = new PolicyDocument(
+                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, previousLocations, newPrefixes);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
@@ -171,7 +202,8 @@ public record PolicyDocument(
                 queues,
                 limits,
                 gateway,
-                previousLocations);
+                previousLocations,
+                prefixes);
     }
 
     /**
@@ -188,6 +220,7 @@ public record PolicyDocument(
         locks.values().forEach(lock -> used.add(lock.cluster()));
         queues.values().forEach(queue -> used.add(queue.cluster()));
         limits.values().forEach(limit -> used.add(limit.cluster()));
+        prefixes.values().forEach(prefix -> used.add(prefix.cluster()));
         Map<String, String> aliases = new TreeMap<>();
         clusters.forEach((name, connection) -> {
             if (!used.contains(name)) {
@@ -212,7 +245,8 @@ public record PolicyDocument(
                 queues,
                 limits,
                 gateway,
-                previousLocations);
+                previousLocations,
+                prefixes);
     }
 
     private static <V> Map<String, V> sorted(Map<String, V> entries) {

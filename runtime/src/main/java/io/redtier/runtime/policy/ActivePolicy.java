@@ -111,6 +111,10 @@ public record ActivePolicy(
             document.queues()
                     .values()
                     .forEach(queue -> add(places, queue.policy(), queue.cluster(), queue.keyPrefix()));
+            // A prefix-only policy for another client of the workload must not make an unnamed choice ambiguous.
+            if (policy != null || places.isEmpty()) {
+                document.prefixes().forEach((name, prefix) -> add(places, name, prefix.cluster(), prefix.keyPrefix()));
+            }
         }
         String chosen = policy == null && places.size() == 1
                 ? places.keySet().iterator().next()

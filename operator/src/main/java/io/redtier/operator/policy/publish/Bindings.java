@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.externalredis.ExternalAddresses;
@@ -22,8 +23,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,7 +59,7 @@ public final class Bindings {
             DocumentSigner signer,
             Map<ClusterId, SortedSet<String>> prefixes) {
         Secret before = secret(document.workload());
-        Binding binding = new Binding(before == null ? null : before.getData());
+        Binding binding = new Binding(before == null ? null : before.getData(), clientPrefixes(document, owners));
         Map<ClusterId, AclUser> told = new TreeMap<>();
         prefixes.forEach((id, needed) -> {
             Optional<ClusterObject> cluster = watch.cluster(id);
@@ -80,6 +83,18 @@ public final class Bindings {
         binding.addSigningKey(signer.key(before));
         write(PublishedObjects.bindingSecret(document.workload(), binding.data(), owners), before);
         return told;
+    }
+
+    /** Returns the prefix of the oldest prefix-only policy on each Redis, so that a new policy redirects no client. */
+    private static Map<ClusterId, String> clientPrefixes(PolicyDocument document, List<Policy> owners) {
+        Map<ClusterId, String> prefixes = new LinkedHashMap<>();
+        owners.stream()
+                .filter(policy -> policy.id().kind() == PolicyKind.CACHE)
+                .sorted(Policy.BY_AGE)
+                .map(policy -> document.prefixes().get(policy.id().source()))
+                .filter(Objects::nonNull)
+                .forEach(entry -> prefixes.putIfAbsent(ClusterId.parse(entry.cluster()), entry.keyPrefix()));
+        return prefixes;
     }
 
     /**
@@ -128,14 +143,17 @@ public final class Bindings {
 
     /**
      * The entries of a binding Secret, in the layout of the Service Binding specification: for each cluster with its
-     * prefix, and for the first one by name without, for consumers that know one binding only. Pure once filled; not
+     * prefix, and for the default cluster without, for consumers that know one binding only. Pure once filled; not
      * thread-safe.
      */
     public static final class Binding {
 
         private final Map<String, String> data = new TreeMap<>();
         private final Map<String, String> before;
-        private boolean first = true;
+        private final Map<ClusterId, String> clientPrefixes;
+
+        /** The binding path of the default cluster: the first with a client prefix, or else the first by name. */
+        private String defaultPath;
 
         /**
          * An empty binding.
@@ -143,7 +161,18 @@ public final class Bindings {
          * @param before the entries of the Secret as it is, in Base64; may be null
          */
         public Binding(Map<String, String> before) {
+            this(before, Map.of());
+        }
+
+        /**
+         * Creates an empty binding for a workload that may have ordinary Redis clients.
+         *
+         * @param clientPrefixes the key prefixes of prefix-only policies, starting with the default cluster
+         */
+        public Binding(Map<String, String> before, Map<ClusterId, String> clientPrefixes) {
             this.before = before == null ? Map.of() : before;
+            this.clientPrefixes = clientPrefixes;
+            this.defaultPath = clientPrefixes.keySet().stream().findFirst().map(ClusterId::bindingPath).orElse(null);
         }
 
         /**
@@ -176,9 +205,29 @@ public final class Bindings {
                     entries.put("sentinel-password", login.password());
                 }
             }
+            if (clientPrefixes.containsKey(cluster.id())) {
+                addClientEntries(cluster, entries);
+            }
             Map<String, String> encoded = new TreeMap<>();
             entries.forEach((name, value) -> encoded.put(name, SecretData.encode(value)));
             put(cluster.id().bindingPath(), encoded);
+        }
+
+        /** Adds what the library reads from the policy document, with the names of a RedisCluster's binding Secret. */
+        private void addClientEntries(ClusterFacts cluster, Map<String, String> entries) {
+            entries.put("key-prefix", clientPrefixes.get(cluster.id()));
+            // Spring Cloud Bindings reads a username only from url.
+            if (entries.containsKey("username")) {
+                entries.put("url", entries.get("uri"));
+            }
+            List<String> endpoints = cluster.route().endpoints();
+            if (cluster.mode() == ClusterEntry.Mode.Cluster) {
+                entries.put("cluster.nodes", String.join(",", endpoints));
+            } else if (cluster.mode() == ClusterEntry.Mode.Sentinel) {
+                entries.put("sentinel-host", ExternalAddresses.host(endpoints.get(0)));
+                entries.put("sentinel-port", Integer.toString(ExternalAddresses.port(endpoints.get(0))));
+                entries.put("primary-name", cluster.route().primaryName());
+            }
         }
 
         /** Keeps what the Secret has for a cluster whose connection isn't known at present. */
@@ -204,9 +253,9 @@ public final class Bindings {
 
         private void put(String bindingPath, Map<String, String> entries) {
             entries.forEach((name, value) -> data.put(bindingPath + name, value));
-            if (first) {
+            if (defaultPath == null || defaultPath.equals(bindingPath)) {
                 data.putAll(entries);
-                first = false;
+                defaultPath = bindingPath;
             }
         }
 

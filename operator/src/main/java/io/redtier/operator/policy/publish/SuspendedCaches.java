@@ -60,7 +60,8 @@ public class SuspendedCaches {
             }
         });
         return PolicyDocument.of(content.workload(), content.clusters(), caches, content.locks(), content.limits())
-                .withQueues(content.queues());
+                .withQueues(content.queues())
+                .withPrefixes(content.prefixes());
     }
 
     /** Keeping an earlier entry with another claim would grant keys that the policy may no longer own. */

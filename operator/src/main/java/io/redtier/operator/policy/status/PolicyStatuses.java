@@ -69,7 +69,7 @@ public final class PolicyStatuses {
         status.setDocuments(documents);
         status.setRevision(documents.isEmpty() ? null : documents.get(0).getRevision());
         if (!documents.isEmpty()) {
-            status.setInstances(instances(since));
+            status.setInstances(PrefixOnlyStatus.appliesTo(policy, since.keySet()) ? null : instances(since));
             RecentActivity.show(policy, List.copyOf(decisions.keySet()), before, status, now);
         }
         Optional<GatewayReport> gateway = GatewayReport.of(policy, since.keySet(), service);
@@ -189,6 +189,9 @@ public final class PolicyStatuses {
                 .anyMatch(decision -> !decision.acceptance().isAccepted())) {
             return Enforced.NOT_ACCEPTED.with(
                     "this policy is in effect only for the routes in status.gateway.routes; see the Accepted condition");
+        }
+        if (PrefixOnlyStatus.appliesTo(policy, since.keySet())) {
+            return PrefixOnlyStatus.enforced(policy, since.keySet());
         }
         return OutdatedInstances.condition(policy.part(), since.keySet()).orElseGet(() -> reported(since));
     }

@@ -218,7 +218,8 @@ class ExamplesIT {
                     assertThat(conditions)
                             .extracting(Condition::getType, Condition::getReason)
                             .as("%s", conditions)
-                            .contains(tuple("Accepted", "Accepted"), tuple("Enforced", "NotReported"));
+                            .contains(tuple("Accepted", "Accepted"))
+                            .containsAnyOf(tuple("Enforced", "NotReported"), tuple("Enforced", "CredentialsReady"));
                 });
     }
 
