@@ -32,6 +32,7 @@ public record KeyClaim(String policy, ClusterId cluster, String prefix) {
         document.caches().values().forEach(cache -> claims.add(of(cache.policy(), cache.cluster(), cache.keyPrefix())));
         document.locks().values().forEach(lock -> claims.add(of(lock.policy(), lock.cluster(), lock.keyPrefix())));
         document.queues().values().forEach(queue -> claims.add(of(queue.policy(), queue.cluster(), queue.keyPrefix())));
+        document.prefixes().forEach((policy, entry) -> claims.add(of(policy, entry.cluster(), entry.keyPrefix())));
         return claims;
     }
 

@@ -249,7 +249,8 @@ public final class WorkloadUsers {
         return Stream.of(
                         document.caches().values().stream().map(cache -> entry.apply(cache.policy(), cache.cluster())),
                         document.locks().values().stream().map(lock -> entry.apply(lock.policy(), lock.cluster())),
-                        document.queues().values().stream().map(queue -> entry.apply(queue.policy(), queue.cluster())))
+                        document.queues().values().stream().map(queue -> entry.apply(queue.policy(), queue.cluster())),
+                        document.prefixes().entrySet().stream().map(prefix -> entry.apply(prefix.getKey(), prefix.getValue().cluster())))
                 .flatMap(entries -> entries);
     }
 }
