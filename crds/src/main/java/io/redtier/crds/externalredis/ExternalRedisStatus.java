@@ -48,6 +48,13 @@ public class ExternalRedisStatus {
                     + "Shared: all workloads use the user-provided credentials. None: no password is used.")
     private WorkloadLogins workloadLogins;
 
+    @JsonPropertyDescription("Time of the last rotation of the passwords of workloads, such as 2026-12-21T10:00:00Z."
+            + " The previous passwords stay valid for one hour.")
+    private String passwordRotatedAt;
+
+    @JsonPropertyDescription("The value of the annotation redtier.io/rotate-passwords that caused the last rotation.")
+    private String passwordRotationRequest;
+
     @JsonPropertyDescription(
             "Conditions: Ready (the server is reachable, runs in the configured mode and has a supported version), "
                     + "WorkloadsIsolated (no workload can access the keys of another workload) and KeepsKeys (the server evicts"

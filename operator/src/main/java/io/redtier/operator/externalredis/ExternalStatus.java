@@ -10,6 +10,7 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
@@ -44,6 +45,7 @@ final class ExternalStatus {
                 look.capabilities().map(Capabilities::missingCommands).orElse(before.getMissingCommands());
         status.setMissingCommands(missing == null || missing.isEmpty() ? null : missing);
         status.setWorkloadLogins(look.logins().orElse(before.getWorkloadLogins()));
+        recordRotation(PasswordRotation.asked(external), stored, status, now);
         List<StatusCondition> conditions = new ArrayList<>();
         conditions.add(ready(look, status));
         if (status.getWorkloadLogins() != null) {
@@ -60,6 +62,16 @@ final class ExternalStatus {
         status.setObservedGeneration(external.getMetadata().getGeneration());
         status.setDetails(Brief.details(conditions));
         return status;
+    }
+
+    /** A new time makes the policy controllers replace the passwords. Shared credentials belong to the server's owner. */
+    private static void recordRotation(
+            String request, ExternalRedisStatus stored, ExternalRedisStatus status, Instant now) {
+        boolean due = status.getWorkloadLogins() == WorkloadLogins.Own
+                && !request.isEmpty()
+                && !request.equals(stored.getPasswordRotationRequest());
+        status.setPasswordRotationRequest(due ? request : stored.getPasswordRotationRequest());
+        status.setPasswordRotatedAt(due ? now.toString() : stored.getPasswordRotatedAt());
     }
 
     /** Returns a primary that evicts, or else one that does not report its policy, or else any. */

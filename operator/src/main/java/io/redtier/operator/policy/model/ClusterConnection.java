@@ -97,7 +97,10 @@ public record ClusterConnection(
                 ExternalAddresses.nodes(status, NodeRole.Replica),
                 login.map(LoginSecretRef::getName).orElse(null),
                 login.map(LoginSecretRef::getPasswordKey).orElse(null),
-                null,
+                Optional.ofNullable(status)
+                        .map(ExternalRedisStatus::getPasswordRotatedAt)
+                        .map(at -> new PasswordChange(Instant.parse(at), PasswordRotation.USUAL_OVERLAP))
+                        .orElse(null),
                 notReady(status == null ? null : status.getConditions()));
     }
 
