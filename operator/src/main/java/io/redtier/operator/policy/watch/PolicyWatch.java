@@ -154,11 +154,16 @@ public class PolicyWatch {
         serviceObjects.addTo(informers);
         try {
             informers.start();
+            readCaches();
         } catch (RuntimeException e) {
             // Who asks next must not take half of the objects for all.
             stop();
             throw e;
         }
+        complete = true;
+    }
+
+    private void readCaches() {
         policyObjects.fillIndex();
         userGrants.fill(ownSecrets.all());
         declaredCaches.clear();
@@ -166,7 +171,6 @@ public class PolicyWatch {
                 // Those without a policy, too: their instances use the keys until the document is withdrawn.
                 .forEach(this::recall);
         userSecrets.claims(workload -> isHidden(workload.namespace())).forEach(keyPrefixOwnership::recall);
-        complete = true;
     }
 
     private void recall(Workload workload) {

@@ -41,8 +41,16 @@ public final class UserGrants {
 
     /** Reads the current version of a Secret that was written, changed or deleted. */
     public void changed(Secret secret) {
-        update(new SecretName(secret.getMetadata().getNamespace(), secret.getMetadata().getName())).forEach(onRevoked);
-    }
+        SecretName name = new SecretName(secret.getMetadata().getNamespace(), secret.getMetadata().getName());
+// Other Secrets are not read, because the cache may have only their metadata.
+if (UserSecret.clusterOf(secret).isPresent() || isKnown(name)) {
+update(name).forEach(onRevoked);
+}
+}
+
+private synchronized boolean isKnown(SecretName name) {
+return users.containsKey(name);
+}
 
     /** Reads all Secrets after a start, including those that an earlier watch knew. */
     void fill(Stream<Secret> all) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.watch;
 
+import java.util.Objects;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
@@ -44,18 +45,18 @@ public final class UserSecrets {
 
     /** Those that are to be deleted when no instance needs them any more. */
     public Stream<OrphanedUser> orphaned() {
-        return secrets.byIndex(LEAVING, LEAVING).flatMap(secret -> OrphanedUser.read(secret).stream());
+        return secrets.storedByIndex(LEAVING, LEAVING).flatMap(secret -> OrphanedUser.read(secret).stream());
     }
 
     /** The workloads that have no policies any more, but a binding as long as they have users. */
     public Stream<Workload> leftBindings() {
-        return secrets.byIndex(LEFT_BINDING, LEFT_BINDING)
+        return secrets.storedByIndex(LEFT_BINDING, LEFT_BINDING)
                 .flatMap(secret -> PublishedObjects.leftBinding(secret).stream());
     }
 
     /** The RedisClusters that have a user of a workload. */
     public Set<ClusterId> clusters(Workload workload) {
-        return secrets.byIndex(USER_OF, workload.toString())
+        return secrets.storedByIndex(USER_OF, workload.toString())
                 .flatMap(
                         secret -> UserSecret.clusterOf(secret)
                                 .map(name -> new ClusterId(secret.getMetadata().getNamespace(), name))
@@ -69,10 +70,8 @@ public final class UserSecrets {
      */
     Map<Workload, Set<KeyClaim>> claims(Predicate<Workload> selected) {
         Map<Workload, Set<KeyClaim>> claims = new HashMap<>();
-        secrets.all().filter(secret -> UserSecret.leave(secret).isEmpty()).forEach(secret -> UserSecret.workloadOf(
-                        secret)
-                .filter(selected)
-                .ifPresent(workload ->
+        secrets.all().filter(secret -> UserSecret.workloadOf(secret).filter(selected).isPresent()).map(secrets::resolve).filter(Objects::nonNull).filter(secret -> UserSecret.leave(secret).isEmpty()).forEach(secret -> UserSecret.workloadOf(
+                        secret).ifPresent(workload ->
                         claims.computeIfAbsent(workload, any -> new HashSet<>()).addAll(claims(secret, workload))));
         return claims;
     }
