@@ -83,7 +83,15 @@ class QuietIT {
     @Test
     void readinessWaitsForTheFirstDocumentOnlyIfTheProbeAsks(@TempDir Path directory) throws IOException {
         sidecar = new Sidecar(
-                SidecarConfig.from(Map.of("REDTIER_API_PORT", "0", "REDTIER_LISTEN_HOST", ITSELF, "REDTIER_MANAGEMENT_PORT", "0", "REDTIER_DRAIN", "0s")),
+                SidecarConfig.from(Map.of(
+                        "REDTIER_API_PORT",
+                        "0",
+                        "REDTIER_LISTEN_HOST",
+                        ITSELF,
+                        "REDTIER_MANAGEMENT_PORT",
+                        "0",
+                        "REDTIER_DRAIN",
+                        "0s")),
                 Redtier.builder().policyDirectory(directory));
         sidecar.start();
         int port = sidecar.managementPort();
@@ -94,7 +102,8 @@ class QuietIT {
                 {"schemaVersion": 1, "generation": 1, "workload": {"namespace": "shop", "kind": "Deployment", "name": "app"}}
                 """);
 
-        ApiWorld.patiently().until(() -> ask(ITSELF, port, "/health/ready?policy=true", "").startsWith("HTTP/1.1 200"));
+        ApiWorld.patiently()
+                .until(() -> ask(ITSELF, port, "/health/ready?policy=true", "").startsWith("HTTP/1.1 200"));
     }
 
     /** The head of the answer. */

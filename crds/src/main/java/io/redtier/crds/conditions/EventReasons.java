@@ -53,7 +53,8 @@ public interface EventReasons {
                 "UsersChanged", "ACL users were created, changed or deleted. An ExternalRedis also gets this Event.");
         EventReason PASSWORDS_ROTATED = normal("PasswordsRotated", "The operator rotated passwords.");
         EventReason CONNECTIONS_CLOSED = normal(
-                "ConnectionsClosed", "The previous passwords have expired, and the operator closed their users' connections.");
+                "ConnectionsClosed",
+                "The previous passwords have expired, and the operator closed their users' connections.");
         EventReason ADOPTED = normal("Adopted", "The RedisCluster adopted objects that had no owner.");
         EventReason REQUEST_IGNORED = warning(
                 "RequestIgnored",
@@ -99,7 +100,9 @@ public interface EventReasons {
     }
 
     interface OperatorEvent {
-        EventReason RECONCILE_FAILED = warning("ReconcileFailed", "The operator cannot read or reconcile this object, and keeps trying. The message gives the cause.");
+        EventReason RECONCILE_FAILED = warning(
+                "ReconcileFailed",
+                "The operator cannot read or reconcile this object, and keeps trying. The message gives the cause.");
         EventReason NAMESPACE_INACCESSIBLE = warning(
                 "NamespaceInaccessible",
                 "A namespace in `watchNamespaces` does not exist, or the operator may not watch it.");

@@ -21,7 +21,8 @@ public interface PolicyConditions {
                 "A workload or route does not exist in the policy's namespace, or the operator cannot read that kind of route.");
         Reason CLUSTER_NOT_FOUND = TYPE.problem("ClusterNotFound", "The RedisCluster or ExternalRedis does not exist.");
         Reason NOT_ALLOWED = TYPE.problem(
-                        "NotAllowed", "The RedisCluster or ExternalRedis does not allow policies from this namespace, or not with this key prefix.")
+                        "NotAllowed",
+                        "The RedisCluster or ExternalRedis does not allow policies from this namespace, or not with this key prefix.")
                 .stalls();
         Reason UNSAFE_EVICTION = TYPE.problem(
                         "UnsafeEviction",

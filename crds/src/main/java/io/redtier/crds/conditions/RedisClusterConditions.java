@@ -168,13 +168,15 @@ public interface RedisClusterConditions {
                 .blocking();
         Reason APPLIED = TYPE.isTrue("Applied", "All pods run with the configuration of the current generation.");
         Reason ROLLING_OUT = TYPE.isFalse("RollingOut", "Some pods still run with the previous configuration.");
-        Reason TLS_PENDING = TYPE.problem(
-                        "TlsPending", "Redis still accepts connections that `spec.tls` forbids.")
+        Reason TLS_PENDING = TYPE.problem("TlsPending", "Redis still accepts connections that `spec.tls` forbids.")
                 .waitsFor(PODS);
         Reason RESTART_NEEDS_APPROVAL = TYPE.warning(
                         "RestartNeedsApproval", "A required restart could lose data and requires approval.")
                 .stalls();
-        Reason UNREADABLE = TYPE.warning("Unreadable", "The operator cannot read a value of the spec. The message names the field, and the previous spec stays in effect.").stalls();
+        Reason UNREADABLE = TYPE.warning(
+                        "Unreadable",
+                        "The operator cannot read a value of the spec. The message names the field, and the previous spec stays in effect.")
+                .stalls();
         Reason CHANGING_MODE = TYPE.problem(
                         "ChangingMode",
                         "The RedisCluster is changing from Standalone to Sentinel mode. Replicas are added when the sentinels and the first Redis pod are prepared, and that pod has room for a fork.")
@@ -225,7 +227,9 @@ public interface RedisClusterConditions {
                         "PasswordRefused",
                         "The user-provided password has leading or trailing spaces, or contains control characters.")
                 .stalls();
-        Reason CERTIFICATE_REFUSED = TYPE.warning("CertificateRefused", "The user-provided certificate is unusable, or its issuer is not allowed.")
+        Reason CERTIFICATE_REFUSED = TYPE.warning(
+                        "CertificateRefused",
+                        "The user-provided certificate is unusable, or its issuer is not allowed.")
                 .stalls();
         Reason VOLUMES_MISSING = TYPE.problem("VolumesMissing", "Some PersistentVolumeClaims have no volume.");
         Reason REPLACING_CLAIMS = TYPE.problem(

@@ -91,10 +91,14 @@ class ManifestCheckTest {
 
     @Test
     void aPrefixOnlyPolicyIsValidAndClaimsItsPrefix() {
-        String prefixOnly = CACHES.substring(0, CACHES.indexOf("  caches:")).replace("  name: catalog", "  name: own") + "---\n";
+        String prefixOnly =
+                CACHES.substring(0, CACHES.indexOf("  caches:")).replace("  name: catalog", "  name: own") + "---\n";
 
         assertThat(check(prefixOnly + REDIS + WORKLOAD, true).findings()).isEmpty();
-        assertThat(found(prefixOnly + CACHES + REDIS, Severity.error)).singleElement().asString().contains("overlaps", "shop/own");
+        assertThat(found(prefixOnly + CACHES + REDIS, Severity.error))
+                .singleElement()
+                .asString()
+                .contains("overlaps", "shop/own");
     }
 
     @Test

@@ -48,7 +48,10 @@ public record AclUser(String name, String passwordHash, List<String> rules) {
 
     /** Returns this user with only its current password. */
     public AclUser withoutSecondPassword() {
-        return new AclUser(name, passwordHash, rules.stream().filter(rule -> !rule.startsWith(SECOND)).toList());
+        return new AclUser(
+                name,
+                passwordHash,
+                rules.stream().filter(rule -> !rule.startsWith(SECOND)).toList());
     }
 
     /** Returns this user with the permission for further commands. */

@@ -100,7 +100,10 @@ public final class ClientUser {
         Stream<String> optional = OPTIONAL.stream()
                 .filter(available::contains)
                 .map(command -> ((loadsDumps || !WorkloadCommands.loadsDumps(command) ? "+" : "-") + command).intern());
-        return new AclUser(user.name(), user.passwordHash(), Stream.concat(user.rules().stream(), optional).toList());
+        return new AclUser(
+                user.name(),
+                user.passwordHash(),
+                Stream.concat(user.rules().stream(), optional).toList());
     }
 
     /** Returns the optional commands for which the user has a rule in a configuration file. */

@@ -53,7 +53,8 @@ final class MultiKeyCommands {
 
     private static boolean checksAllKeys(Jedis redis, String command) {
         String[] call = (command + " " + SAMPLES.get(command)).split(" ", -1);
-        List<String> keys = Stream.of(call).filter(word -> word.startsWith("key")).toList();
+        List<String> keys =
+                Stream.of(call).filter(word -> word.startsWith("key")).toList();
         try {
             return redis.commandGetKeys(call).containsAll(keys)
                     || (command.equals(CREATE_RULE)

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * @param previous hashes of the passwords that still work, by user
  * @param connectionsClosed whether the connections were closed after the previous passwords expired
  */
-public record PasswordRotation(Optional<Instant> at, String asked, Map<String, String> previous, boolean connectionsClosed) {
+public record PasswordRotation(
+        Optional<Instant> at, String asked, Map<String, String> previous, boolean connectionsClosed) {
 
     /** On a RedisCluster: any text that was not there before makes the operator replace all passwords. */
     public static final String ANNOTATION = "redtier.io/rotate-passwords";

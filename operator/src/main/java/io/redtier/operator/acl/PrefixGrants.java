@@ -37,10 +37,13 @@ public record PrefixGrants(Set<String> permitted, Map<String, Instant> deadlines
     /** Reads {@link #text}, which is null before version 1.3.0. An unreadable deadline has expired. */
     static PrefixGrants parse(Collection<String> permitted, String text) {
         Map<String, Instant> deadlines = new HashMap<>();
-        Stream.ofNullable(text).flatMap(String::lines).filter(line -> !line.isBlank()).forEach(line -> {
-            String[] words = line.strip().split(" ", 2);
-            deadlines.put(words[0], time(words[words.length - 1]));
-        });
+        Stream.ofNullable(text)
+                .flatMap(String::lines)
+                .filter(line -> !line.isBlank())
+                .forEach(line -> {
+                    String[] words = line.strip().split(" ", 2);
+                    deadlines.put(words[0], time(words[words.length - 1]));
+                });
         return new PrefixGrants(Set.copyOf(permitted), deadlines);
     }
 
@@ -93,7 +96,9 @@ public record PrefixGrants(Set<String> permitted, Map<String, Instant> deadlines
     /** Returns the revocations up to a time that the Redis nodes have yet to confirm. */
     public Map<String, Instant> revokedUntil(Instant time) {
         Map<String, Instant> revoked = new HashMap<>(deadlines);
-        revoked.entrySet().removeIf(entry -> permitted.contains(entry.getKey()) || entry.getValue().isAfter(time));
+        revoked.entrySet()
+                .removeIf(entry ->
+                        permitted.contains(entry.getKey()) || entry.getValue().isAfter(time));
         return revoked;
     }
 
@@ -113,6 +118,9 @@ public record PrefixGrants(Set<String> permitted, Map<String, Instant> deadlines
 
     /** Returns whether the revocation of all prefixes could be stored. */
     public boolean fits() {
-        return accessible().stream().mapToLong(prefix -> (long) prefix.length() + LINE_OVERHEAD).sum() <= MAX_TEXT_LENGTH;
+        return accessible().stream()
+                        .mapToLong(prefix -> (long) prefix.length() + LINE_OVERHEAD)
+                        .sum()
+                <= MAX_TEXT_LENGTH;
     }
 }

@@ -106,19 +106,24 @@ public final class UserSecret {
 
     /** Returns whether {@link #ofRemoved} made the Secret. */
     public static boolean isRemoved(Secret secret) {
-        return secret.getData() != null && SecretData.encode(REMOVED).equals(secret.getData().get(HASH));
+        return secret.getData() != null
+                && SecretData.encode(REMOVED).equals(secret.getData().get(HASH));
     }
 
     /** Returns the key prefixes of the user, with their deadlines. */
     public static PrefixGrants grants(Secret secret) {
         return PrefixGrants.parse(
                 read(secret).map(user -> WorkloadUser.prefixes(user.rules())).orElse(List.of()),
-                Optional.ofNullable(secret.getMetadata().getAnnotations()).map(all -> all.get(DEADLINES)).orElse(null));
+                Optional.ofNullable(secret.getMetadata().getAnnotations())
+                        .map(all -> all.get(DEADLINES))
+                        .orElse(null));
     }
 
     /** Stores the deadlines in a Secret that is about to be written. */
     public static void setDeadlines(Secret secret, PrefixGrants grants) {
-        secret.getMetadata().getAnnotations().compute(DEADLINES, (same, before) -> grants.deadlines().isEmpty() ? null : grants.text());
+        secret.getMetadata()
+                .getAnnotations()
+                .compute(DEADLINES, (same, before) -> grants.deadlines().isEmpty() ? null : grants.text());
     }
 
     /** Since when its user is no longer needed; empty if it is. */

@@ -108,7 +108,9 @@ public final class WorkloadCommands {
     /** The user of a workload as a server is to have it, with what this one has beyond others. */
     public static AclUser on(Collection<String> having, AclUser user) {
         List<String> rules = new ArrayList<>(user.rules());
-        SOMEWHERE.stream().filter(command -> isAllowed(command, having)).forEach(command -> rules.add(("+" + command).intern()));
+        SOMEWHERE.stream()
+                .filter(command -> isAllowed(command, having))
+                .forEach(command -> rules.add(("+" + command).intern()));
         return new AclUser(user.name(), user.passwordHash(), rules);
     }
 

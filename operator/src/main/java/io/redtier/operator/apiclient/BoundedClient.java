@@ -1,19 +1,19 @@
 package io.redtier.operator.apiclient;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
-import java.util.Set;
-import java.util.function.UnaryOperator;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A client that limits the size of responses, and gives the SDK's informers a {@link BoundedStore}. Thread-safe. */
 public final class BoundedClient extends KubernetesClientImpl {
@@ -22,7 +22,8 @@ public final class BoundedClient extends KubernetesClientImpl {
     private static final Set<String> SELECTIONS = Set.of("inNamespace", "inAnyNamespace", "withLabelSelector");
 
     /** A response is on the heap about three times while it is parsed. */
-    private static final long RESPONSE_BYTES_PER_NAMESPACE = Runtime.getRuntime().maxMemory() / 10;
+    private static final long RESPONSE_BYTES_PER_NAMESPACE =
+            Runtime.getRuntime().maxMemory() / 10;
 
     public BoundedClient(HttpClient.Builder http, Config config, KubernetesSerialization serialization) {
         this(http, config, serialization, RESPONSE_BYTES_PER_NAMESPACE);
@@ -30,7 +31,8 @@ public final class BoundedClient extends KubernetesClientImpl {
 
     BoundedClient(HttpClient.Builder http, Config config, KubernetesSerialization serialization, long responseBytes) {
         super(
-                new AdaptivePages(http.addOrReplaceInterceptor("response-limits", new ResponseLimits(responseBytes)).build()),
+                new AdaptivePages(http.addOrReplaceInterceptor("response-limits", new ResponseLimits(responseBytes))
+                        .build()),
                 config,
                 DEFAULT_EXECUTOR_SUPPLIER,
                 serialization);

@@ -1,19 +1,18 @@
 package io.redtier.operator.apiclient;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.HashMap;
 import io.fabric8.kubernetes.client.dsl.Informable;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.util.Map;
-import java.util.Objects;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An informer's store with a budget per namespace. Beyond the budget, it may return a {@link Placeholder}, which a reader
@@ -71,7 +70,8 @@ public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
         long bytes = namespace.isEmpty() ? 0 : weight(object, json);
         Stored<T> before = objects.get(key);
         T previous = release(before);
-        boolean fits = usedBytes.getOrDefault(namespace, 0L) + bytes <= NAMESPACE_BYTES && bytes <= Placeholder.LARGE_BYTES;
+        boolean fits =
+                usedBytes.getOrDefault(namespace, 0L) + bytes <= NAMESPACE_BYTES && bytes <= Placeholder.LARGE_BYTES;
         if (fits) {
             usedBytes.merge(namespace, bytes, Long::sum);
             objects.put(key, new Stored<>(() -> object, namespace, bytes));
@@ -92,7 +92,8 @@ public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
             return null;
         }
         usedBytes.computeIfPresent(
-                stored.namespace(), (namespace, used) -> used == stored.chargedBytes() ? null : used - stored.chargedBytes());
+                stored.namespace(),
+                (namespace, used) -> used == stored.chargedBytes() ? null : used - stored.chargedBytes());
         return stored.object().get();
     }
 

@@ -1,23 +1,23 @@
 package io.redtier.operator.apiclient;
 
-import java.util.Comparator;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.fabric8.kubernetes.client.CustomResource;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.HashMap;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.lang.ref.SoftReference;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
 import java.util.Optional;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import com.fasterxml.jackson.annotation.JsonValue;
-import java.lang.ref.SoftReference;
 
 /**
  * Stands in for an object beyond the budget of a {@link BoundedStore}. The stand-in has the object's identity, its shorter
@@ -68,7 +68,9 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
             return object;
         }
         T current = client.resource(object).get();
-        if (current == null || !Objects.equals(current.getMetadata().getUid(), object.getMetadata().getUid())) {
+        if (current == null
+                || !Objects.equals(
+                        current.getMetadata().getUid(), object.getMetadata().getUid())) {
             return null;
         }
         return object.getMetadata().getAdditionalProperties().get(FIELD) instanceof Placeholder<?> placeholder
@@ -87,13 +89,18 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
             if (object.getMetadata().getAdditionalProperties().get(FIELD) instanceof Placeholder<?> placeholder) {
                 total += placeholder.bytes;
                 if (total > BYTES_PER_LOOKUP) {
-                    throw new KubernetesClientException(object.getKind() + " " + object.getMetadata().getName()
-                            + " and other objects of its kind in namespace " + object.getMetadata().getNamespace()
-                            + " are too large for the operator to read together; delete some, or make them smaller");
+                    throw new KubernetesClientException(
+                            object.getKind() + " " + object.getMetadata().getName()
+                                    + " and other objects of its kind in namespace "
+                                    + object.getMetadata().getNamespace()
+                                    + " are too large for the operator to read together; delete some, or make them smaller");
                 }
             }
         }
-        return objects.stream().map(object -> resolve(object, client)).filter(Objects::nonNull).toList();
+        return objects.stream()
+                .map(object -> resolve(object, client))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Fills in the copy of a custom resource that the SDK passes to a reconciler. Returns false if it has been deleted. */
@@ -118,7 +125,9 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
         T reduced = reduce.apply(current);
         inUse = true;
         // The informer compares versions, and would skip the event for a newer one.
-        if (Objects.equals(current.getMetadata().getResourceVersion(), standIn.getMetadata().getResourceVersion())) {
+        if (Objects.equals(
+                current.getMetadata().getResourceVersion(),
+                standIn.getMetadata().getResourceVersion())) {
             whole = new SoftReference<>(reduced);
         }
         return reduced;
@@ -168,7 +177,10 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
         metadata.setGeneration(whole.getGeneration());
         metadata.setCreationTimestamp(whole.getCreationTimestamp());
         metadata.setDeletionTimestamp(whole.getDeletionTimestamp());
-        metadata.setFinalizers(whole.getFinalizers().stream().filter(name -> name.contains("redtier.io/")).limit(MAX_ENTRIES).toList());
+        metadata.setFinalizers(whole.getFinalizers().stream()
+                .filter(name -> name.contains("redtier.io/"))
+                .limit(MAX_ENTRIES)
+                .toList());
         metadata.setLabels(shortened(whole.getLabels()));
         metadata.setAnnotations(shortened(whole.getAnnotations()));
         metadata.setOwnerReferences(whole.getOwnerReferences().stream()
@@ -181,7 +193,8 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
     /** Keeps Redtier's entries first, and the shortest first. */
     private static Map<String, String> shortened(Map<String, String> entries) {
         List<Map.Entry<String, String>> preferred = entries.entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<String, String> entry) -> !entry.getKey().startsWith("redtier.io/"))
+                .sorted(Comparator.comparing((Map.Entry<String, String> entry) ->
+                                !entry.getKey().startsWith("redtier.io/"))
                         .thenComparingInt(Placeholder::length))
                 .toList();
         Map<String, String> kept = new HashMap<>();

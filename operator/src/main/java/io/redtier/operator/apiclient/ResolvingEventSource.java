@@ -1,13 +1,14 @@
 package io.redtier.operator.apiclient;
 
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.HashSet;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+
 /** An informer of the SDK that gives a reconciler whole objects. Only {@code get} and {@code list} may return a {@link Placeholder}. */
 public class ResolvingEventSource<T extends HasMetadata, P extends HasMetadata> extends InformerEventSource<T, P> {
 

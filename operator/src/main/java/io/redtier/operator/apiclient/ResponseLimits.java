@@ -1,17 +1,17 @@
 package io.redtier.operator.apiclient;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.nio.ByteBuffer;
-import java.util.concurrent.ConcurrentHashMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Abandons a list that is too large to buffer: a page, or the unpaged lists in progress for one namespace. Thread-safe. */
 final class ResponseLimits implements Interceptor {
@@ -28,8 +28,10 @@ final class ResponseLimits implements Interceptor {
     }
 
     @Override
-    public AsyncBody.Consumer<List<ByteBuffer>> consumer(AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
-        if (!request.method().equals("GET") || String.valueOf(request.uri().getRawQuery()).contains("watch=true")) {
+    public AsyncBody.Consumer<List<ByteBuffer>> consumer(
+            AsyncBody.Consumer<List<ByteBuffer>> next, HttpRequest request) {
+        if (!request.method().equals("GET")
+                || String.valueOf(request.uri().getRawQuery()).contains("watch=true")) {
             return next;
         }
         if (AdaptivePages.limit(request.uri()) > 1) {

@@ -1,11 +1,12 @@
 package io.redtier.operator.apiclient;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+
 /** Finds the values of a spec that would cost too much stack, memory or CPU time. Not thread-safe. */
 final class SpecLimits {
 
@@ -15,7 +16,8 @@ final class SpecLimits {
     private static final Set<String> QUANTITY_MAPS = Set.of("limits", "requests", "overhead");
 
     /** Converting 1e999999999 to an integer would fill the heap. */
-    private static final Pattern HUGE_NUMBER = Pattern.compile("[+-]?(?:[\\d.]{64}.*|[\\d.]*+[eE][+-]?0*+\\d{3,}.*)", Pattern.DOTALL);
+    private static final Pattern HUGE_NUMBER =
+            Pattern.compile("[+-]?(?:[\\d.]{64}.*|[\\d.]*+[eE][+-]?0*+\\d{3,}.*)", Pattern.DOTALL);
 
     private final List<String> path = new ArrayList<>(List.of("spec"));
     private String firstProblem;
@@ -45,7 +47,8 @@ final class SpecLimits {
             report("has a key of more than " + TolerantSerialization.MAX_NAME_CHARACTERS + " characters; shorten it");
         }
         boolean isQuantity = QUANTITIES.contains(name) || QUANTITY_MAPS.contains(path.get(path.size() - 1));
-        boolean isHuge = isQuantity && HUGE_NUMBER.matcher(value.asText().strip()).matches();
+        boolean isHuge =
+                isQuantity && HUGE_NUMBER.matcher(value.asText().strip()).matches();
         path.add(name);
         if (isHuge) {
             report("the quantity is out of range; use a value such as 500m or 2Gi");
@@ -58,7 +61,8 @@ final class SpecLimits {
     private void report(String problem) {
         if (firstProblem == null) {
             String field = String.join(".", path);
-            firstProblem = (field.length() > FIELD_CHARACTERS ? field.substring(0, FIELD_CHARACTERS) + "..." : field) + ": " + problem;
+            firstProblem = (field.length() > FIELD_CHARACTERS ? field.substring(0, FIELD_CHARACTERS) + "..." : field)
+                    + ": " + problem;
         }
     }
 }

@@ -1,22 +1,21 @@
 package io.redtier.operator.apiclient;
 
-import io.fabric8.kubernetes.client.CustomResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.exc.InputCoercionException;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads a custom resource without the values that do not fit its Java type, and marks it. The object therefore stays known,
@@ -34,7 +33,8 @@ public final class UnreadableFields {
 
     /** Returns the first field of the spec that could not be read, with the problem and the remedy. */
     public static Optional<String> problem(HasMetadata object) {
-        return Optional.ofNullable((String) object.getMetadata().getAdditionalProperties().get(FIELD));
+        return Optional.ofNullable(
+                (String) object.getMetadata().getAdditionalProperties().get(FIELD));
     }
 
     static SimpleModule module() {
@@ -69,7 +69,11 @@ public final class UnreadableFields {
                     problem.ifPresent(text -> object.getMetadata().setAdditionalProperty(FIELD, text));
                     return object;
                 } catch (JsonMappingException e) {
-                    String field = drop(tree, e.getPath().stream().limit(dropped < SINGLE_VALUES ? Long.MAX_VALUE : 2).toList());
+                    String field = drop(
+                            tree,
+                            e.getPath().stream()
+                                    .limit(dropped < SINGLE_VALUES ? Long.MAX_VALUE : 2)
+                                    .toList());
                     if (field.isEmpty()) {
                         throw e;
                     }

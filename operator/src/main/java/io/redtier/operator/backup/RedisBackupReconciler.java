@@ -1,8 +1,5 @@
 package io.redtier.operator.backup;
 
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
-import io.redtier.operator.status.ReconcileFailures;
-import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -17,12 +14,12 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
@@ -33,12 +30,14 @@ import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.FailedCreates;
 import io.redtier.operator.admission.NamespaceLimits;
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.redtier.operator.backup.BackupJob.Order;
 import io.redtier.operator.backup.BackupPlan.Obstacle;
 import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.status.ServerRefusal;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
@@ -70,7 +69,12 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
     private final ControllerShare<RedisBackup> share;
 
     public RedisBackupReconciler(
-            KubernetesClient client, ImageSettings settings, ProgressQuery query, EventRecorder events, Clock clock, NamespaceShares shares) {
+            KubernetesClient client,
+            ImageSettings settings,
+            ProgressQuery query,
+            EventRecorder events,
+            Clock clock,
+            NamespaceShares shares) {
         this.client = client;
         this.settings = settings;
         this.query = query;
@@ -81,22 +85,30 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
 
     @Override
     public List<EventSource<?, RedisBackup>> prepareEventSources(EventSourceContext<RedisBackup> context) {
-        return List.of(new ResolvingEventSource<>(
-                InformerEventSourceConfiguration.from(Job.class, RedisBackup.class)
-                        .withName("jobs")
-                        .withLabelSelector(BackupJob.LABEL)
-                        .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(RedisBackup.class, false))
-                        .build(),
-                context), share);
+        return List.of(
+                new ResolvingEventSource<>(
+                        InformerEventSourceConfiguration.from(Job.class, RedisBackup.class)
+                                .withName("jobs")
+                                .withLabelSelector(BackupJob.LABEL)
+                                .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(RedisBackup.class, false))
+                                .build(),
+                        context),
+                share);
     }
 
     @Override
     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
-        return share.run(backup, context, () -> ReconcileFailures.isReadable(backup, context, events) ? reconcileNow(backup, context) : UpdateControl.noUpdate());
+        return share.run(
+                backup,
+                context,
+                () -> ReconcileFailures.isReadable(backup, context, events)
+                        ? reconcileNow(backup, context)
+                        : UpdateControl.noUpdate());
     }
 
     @Override
-    public ErrorStatusUpdateControl<RedisBackup> updateErrorStatus(RedisBackup backup, Context<RedisBackup> context, Exception e) {
+    public ErrorStatusUpdateControl<RedisBackup> updateErrorStatus(
+            RedisBackup backup, Context<RedisBackup> context, Exception e) {
         return ReconcileFailures.report(backup, context, e, events);
     }
 

@@ -1,8 +1,5 @@
 package io.redtier.operator.externalredis;
 
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
-import io.redtier.operator.status.ReconcileFailures;
-import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -10,12 +7,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
@@ -25,8 +22,10 @@ import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
@@ -57,7 +56,12 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
     private final ControllerShare<ExternalRedis> share;
 
     public ExternalRedisReconciler(
-            Observation observation, KubernetesClient client, EventRecorder events, LatestUsage usage, Clock clock, NamespaceShares shares) {
+            Observation observation,
+            KubernetesClient client,
+            EventRecorder events,
+            LatestUsage usage,
+            Clock clock,
+            NamespaceShares shares) {
         this.observation = observation;
         this.client = client;
         this.events = events;
@@ -82,11 +86,17 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     @Override
     public UpdateControl<ExternalRedis> reconcile(ExternalRedis external, Context<ExternalRedis> context) {
-        return share.run(external, context, () -> ReconcileFailures.isReadable(external, context, events) ? reconcileNow(external, context) : UpdateControl.noUpdate());
+        return share.run(
+                external,
+                context,
+                () -> ReconcileFailures.isReadable(external, context, events)
+                        ? reconcileNow(external, context)
+                        : UpdateControl.noUpdate());
     }
 
     @Override
-    public ErrorStatusUpdateControl<ExternalRedis> updateErrorStatus(ExternalRedis external, Context<ExternalRedis> context, Exception e) {
+    public ErrorStatusUpdateControl<ExternalRedis> updateErrorStatus(
+            ExternalRedis external, Context<ExternalRedis> context, Exception e) {
         return ReconcileFailures.report(external, context, e, events);
     }
 

@@ -1,6 +1,5 @@
 package io.redtier.operator.leaderelection;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationService;
@@ -17,6 +16,7 @@ import io.javaoperatorsdk.operator.processing.event.source.controller.Controller
 import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceDeleteEvent;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.namespaces.WatchedNamespaces;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.spi.AlterableContext;
@@ -175,8 +175,10 @@ public class Controllers {
         limitNamespaces(controller);
         controller.start(false);
         if (controller.getReconciler() instanceof LeadershipAware<?> reconciler) {
-            known(controller).filter(object -> !Placeholder.is(object)).findFirst().ifPresent(object -> ((LeadershipAware<P>) reconciler)
-                    .warmUp(object, context(controller, object)));
+            known(controller)
+                    .filter(object -> !Placeholder.is(object))
+                    .findFirst()
+                    .ifPresent(object -> ((LeadershipAware<P>) reconciler).warmUp(object, context(controller, object)));
         }
     }
 

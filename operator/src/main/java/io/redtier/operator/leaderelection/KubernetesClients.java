@@ -1,13 +1,6 @@
 package io.redtier.operator.leaderelection;
 
-import io.redtier.operator.apiclient.BoundedClient;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import jakarta.inject.Singleton;
-import java.util.stream.Stream;
-import io.redtier.operator.apiclient.TolerantSerialization;
-import io.fabric8.kubernetes.api.model.KubernetesResource;
-import io.quarkus.kubernetes.client.KubernetesResources;
-import io.quarkus.kubernetes.client.KubernetesClientObjectMapper;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,12 +11,18 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.quarkus.kubernetes.client.KubernetesClientObjectMapper;
+import io.quarkus.kubernetes.client.KubernetesResources;
+import io.redtier.operator.apiclient.BoundedClient;
+import io.redtier.operator.apiclient.TolerantSerialization;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes the clients of the API server. Each has event loops of its own, since answers are parsed on them: a long list

@@ -1,10 +1,8 @@
 package io.redtier.operator.policy;
 
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
-import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.status.ReconcileFailures;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -12,6 +10,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CachePolicy;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
@@ -29,7 +29,7 @@ public class CachePolicyReconciler implements Reconciler<CachePolicy> {
     private final ControllerShare<CachePolicy> share;
 
     public CachePolicyReconciler(PolicyController controller, NamespaceShares shares, EventRecorder events) {
-this.events = events;
+        this.events = events;
         this.controller = controller;
         this.share = shares.of(CachePolicy.class);
     }
@@ -45,7 +45,8 @@ this.events = events;
     }
 
     @Override
-    public ErrorStatusUpdateControl<CachePolicy> updateErrorStatus(CachePolicy policy, Context<CachePolicy> context, Exception e) {
+    public ErrorStatusUpdateControl<CachePolicy> updateErrorStatus(
+            CachePolicy policy, Context<CachePolicy> context, Exception e) {
         return ReconcileFailures.report(policy, context, e, events);
     }
 }

@@ -93,7 +93,8 @@ public class OrphanedUsers {
             workers = pool;
             Set<String> busy = ConcurrentHashMap.newKeySet();
             long between = interval.toMillis();
-            Future<?> unused = executor.scheduleWithFixedDelay(() -> checkAll(pool, busy), between, between, TimeUnit.MILLISECONDS);
+            Future<?> unused = executor.scheduleWithFixedDelay(
+                    () -> checkAll(pool, busy), between, between, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -107,8 +108,9 @@ public class OrphanedUsers {
     /** Nothing may escape: the executor would not look again. */
     private void checkAll(SharedExecutor pool, Set<String> busy) {
         try {
-            Map<String, List<OrphanedUser>> orphans =
-                    watch.userSecrets().orphaned().collect(Collectors.groupingBy(user -> user.cluster().namespace()));
+            Map<String, List<OrphanedUser>> orphans = watch.userSecrets()
+                    .orphaned()
+                    .collect(Collectors.groupingBy(user -> user.cluster().namespace()));
             // The servers of one namespace get one thread, so that silent servers delay no other namespace.
             watch.userGrants().all().stream()
                     .collect(Collectors.groupingBy(user -> user.cluster().namespace()))
@@ -196,14 +198,18 @@ public class OrphanedUsers {
 
     /** Any namespace can create a Secret that names a workload, and must not cause Events for that workload's policies. */
     private boolean isInBinding(OrphanedUser user) {
-        Secret binding = watch.secrets().get(user.workload().namespace(), PublishedNames.bindingSecret(user.workload()));
-        return PasswordEntry.read(binding, user.cluster().bindingPath() + "username").isPresent();
+        Secret binding =
+                watch.secrets().get(user.workload().namespace(), PublishedNames.bindingSecret(user.workload()));
+        return PasswordEntry.read(binding, user.cluster().bindingPath() + "username")
+                .isPresent();
     }
 
     /** What the live instances say that report there; empty if that can't be found out now. */
     private Optional<List<InstanceReport>> reports(OrphanedUser user) {
-        ClusterEndpoint endpoint =
-                endpoints.find(user.workload().namespace(), List.of(user.cluster())).endpoints().get(user.cluster());
+        ClusterEndpoint endpoint = endpoints
+                .find(user.workload().namespace(), List.of(user.cluster()))
+                .endpoints()
+                .get(user.cluster());
         return endpoint == null
                 ? Optional.empty()
                 : redis.readHash(endpoint, KeySchema.reportsKey(user.workload()))

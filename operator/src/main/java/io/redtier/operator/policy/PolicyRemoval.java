@@ -1,6 +1,5 @@
 package io.redtier.operator.policy;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.DaemonThreads;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.WorkloadPublisher;
@@ -137,7 +137,8 @@ public class PolicyRemoval {
     }
 
     private void begin(HasMetadata object, Workload workload) {
-        Withdrawal withdrawal = new Withdrawal(object == null ? null : Placeholder.standIn(object), workload, clock.instant());
+        Withdrawal withdrawal =
+                new Withdrawal(object == null ? null : Placeholder.standIn(object), workload, clock.instant());
         schedule(workload.namespace(), () -> tryTo(withdrawal), Duration.ZERO);
     }
 
@@ -161,7 +162,10 @@ public class PolicyRemoval {
                     PublishedNames.text(withdrawal.workload()));
         }
         if (!done) {
-            schedule(withdrawal.workload().namespace(), () -> tryTo(withdrawal), isOverdue(withdrawal) ? settings.retryMax() : settings.retryFirst());
+            schedule(
+                    withdrawal.workload().namespace(),
+                    () -> tryTo(withdrawal),
+                    isOverdue(withdrawal) ? settings.retryMax() : settings.retryFirst());
         }
     }
 
@@ -213,15 +217,15 @@ public class PolicyRemoval {
             if (whole == null) {
                 return;
             }
-        List<String> others = whole.getMetadata().getFinalizers().stream()
-                .filter(finalizer -> !finalizer.equals(finalizer(policy)))
-                .toList();
-        String patch = Serialization.asJson(List.of(
-                Map.of(
-                        "op", "test",
-                        "path", "/metadata/resourceVersion",
-                        "value", policy.getMetadata().getResourceVersion()),
-                Map.of("op", "replace", "path", "/metadata/finalizers", "value", others)));
+            List<String> others = whole.getMetadata().getFinalizers().stream()
+                    .filter(finalizer -> !finalizer.equals(finalizer(policy)))
+                    .toList();
+            String patch = Serialization.asJson(List.of(
+                    Map.of(
+                            "op", "test",
+                            "path", "/metadata/resourceVersion",
+                            "value", policy.getMetadata().getResourceVersion()),
+                    Map.of("op", "replace", "path", "/metadata/finalizers", "value", others)));
             client.resource(policy).patch(PatchContext.of(PatchType.JSON), patch);
         } catch (KubernetesClientException e) {
             LOG.debugf(

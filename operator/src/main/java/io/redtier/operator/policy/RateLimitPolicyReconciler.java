@@ -1,10 +1,8 @@
 package io.redtier.operator.policy;
 
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
-import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.status.ReconcileFailures;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -12,6 +10,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
@@ -29,7 +29,7 @@ public class RateLimitPolicyReconciler implements Reconciler<RateLimitPolicy> {
     private final ControllerShare<RateLimitPolicy> share;
 
     public RateLimitPolicyReconciler(PolicyController controller, NamespaceShares shares, EventRecorder events) {
-this.events = events;
+        this.events = events;
         this.controller = controller;
         this.share = shares.of(RateLimitPolicy.class);
     }
@@ -41,11 +41,13 @@ this.events = events;
 
     @Override
     public UpdateControl<RateLimitPolicy> reconcile(RateLimitPolicy policy, Context<RateLimitPolicy> context) {
-        return share.run(policy, context, () -> controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy()));
+        return share.run(
+                policy, context, () -> controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy()));
     }
 
     @Override
-    public ErrorStatusUpdateControl<RateLimitPolicy> updateErrorStatus(RateLimitPolicy policy, Context<RateLimitPolicy> context, Exception e) {
+    public ErrorStatusUpdateControl<RateLimitPolicy> updateErrorStatus(
+            RateLimitPolicy policy, Context<RateLimitPolicy> context, Exception e) {
         return ReconcileFailures.report(policy, context, e, events);
     }
 }

@@ -31,7 +31,8 @@ final class AccessRestrictions {
             NetworkPolicy policy = ClientNetworkPolicy.withoutAddedPorts(cluster, config, context);
             policy.addOwnerReference(cluster);
             policy.getMetadata().setResourceVersion(ONLY_IF_ABSENT);
-            attempt("create the NetworkPolicy", () -> context.resourceOperations().serverSideApply(policy));
+            attempt("create the NetworkPolicy", () -> context.resourceOperations()
+                    .serverSideApply(policy));
         }
     }
 

@@ -1,8 +1,5 @@
 package io.redtier.operator.rediscluster;
 
-import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.apiclient.Placeholder;
-import io.redtier.operator.status.ReconcileFailures;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -10,6 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.migration.follow.FollowStep;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.execution.PromotionLabels;
@@ -22,6 +20,8 @@ import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.Informers;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.status.EventRecorder;
+import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import jakarta.enterprise.inject.Produces;
@@ -48,8 +48,9 @@ final class StepRunner {
             StatusReport report,
             QuietChecks quiet,
             ClusterMemory memory,
-            NamespaceShares shares, EventRecorder events) {
-this.events = events;
+            NamespaceShares shares,
+            EventRecorder events) {
+        this.events = events;
         this.sentinels = sentinels;
         this.report = report;
         this.quiet = quiet;
@@ -88,31 +89,28 @@ this.events = events;
     UpdateControl<RedisCluster> run(
             List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
         return share.run(resource, context, () -> {
-                    if (!Placeholder.complete(resource, context)) {
-return UpdateControl.noUpdate();
-}
-LastResults last =
-                            results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
-                    Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
-                    quiet.endIfUnchanged(pass);
-                    for (int i = 0; pass.result == null; i++) {
-                        try {
-                            steps.get(i).accept(pass);
-                        } finally {
-                            // After a failure, the status that is marked as outdated must include what was written.
-                            resource.setStatus(pass.cluster.getStatus());
-                        }
-                    }
-                    quiet.rememberIfIdle(pass);
-                    if (context.getPrimaryCache()
-                            .get(ResourceID.fromResource(resource))
-                            .isEmpty()) {
-                        // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation
-                        // created.
-                        sentinels.onResourceDeleted(pass.cluster);
-                    }
-                    return pass.result;
-                });
+            if (!Placeholder.complete(resource, context)) {
+                return UpdateControl.noUpdate();
+            }
+            LastResults last = results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
+            Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
+            quiet.endIfUnchanged(pass);
+            for (int i = 0; pass.result == null; i++) {
+                try {
+                    steps.get(i).accept(pass);
+                } finally {
+                    // After a failure, the status that is marked as outdated must include what was written.
+                    resource.setStatus(pass.cluster.getStatus());
+                }
+            }
+            quiet.rememberIfIdle(pass);
+            if (context.getPrimaryCache().get(ResourceID.fromResource(resource)).isEmpty()) {
+                // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation
+                // created.
+                sentinels.onResourceDeleted(pass.cluster);
+            }
+            return pass.result;
+        });
     }
 
     /** Records that this process has observed the Redis nodes as the leader. */
@@ -129,7 +127,7 @@ LastResults last =
 
     /** Returns the status that is marked as outdated; empty if there is nothing to write. */
     Optional<RedisCluster> failed(RedisCluster cluster, Context<RedisCluster> context, Exception e) {
-ReconcileFailures.report(cluster, context, e, events);
+        ReconcileFailures.report(cluster, context, e, events);
         return report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage());
     }
 }

@@ -43,7 +43,8 @@ public record ClusterUsage(
 
     /** Returns the result for a server that does not allow a scan. */
     static ClusterUsage rejected(Instant now) {
-        return new ClusterUsage(now, Map.of(), Map.of(), new Memory(0, 0, 0, false), Detail.NOTHING, false, List.of(), 0);
+        return new ClusterUsage(
+                now, Map.of(), Map.of(), new Memory(0, 0, 0, false), Detail.NOTHING, false, List.of(), 0);
     }
 
     /** Adds the estimates of another shard. */

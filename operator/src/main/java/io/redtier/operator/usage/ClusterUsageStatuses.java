@@ -34,7 +34,10 @@ final class ClusterUsageStatuses {
      */
     static ClusterUsageStatus of(
             ClusterUsage usage, Map<String, Long> budgets, ClusterUsageStatus before, Instant now) {
-        if (usage.total().keys() == 0 && budgets.isEmpty() && !usage.memory().otherDatabases() && usage.detail() != ClusterUsage.Detail.NOTHING) {
+        if (usage.total().keys() == 0
+                && budgets.isEmpty()
+                && !usage.memory().otherDatabases()
+                && usage.detail() != ClusterUsage.Detail.NOTHING) {
             return null;
         }
         ClusterUsageStatus status = new ClusterUsageStatus();

@@ -11,7 +11,14 @@ import io.redtier.runtime.protocol.InfoReply;
  * @param otherDatabases whether a database other than 0 has keys
  */
 record NodeInfo(
-        String runId, boolean sharded, long keys, long usedBytes, long maxBytes, long dataBytes, long removedKeys, boolean otherDatabases) {
+        String runId,
+        boolean sharded,
+        long keys,
+        long usedBytes,
+        long maxBytes,
+        long dataBytes,
+        long removedKeys,
+        boolean otherDatabases) {
 
     /** The memory of an idle node varies by this much, because of its clients. */
     private static final long IDLE_VARIATION = 256 << 10;

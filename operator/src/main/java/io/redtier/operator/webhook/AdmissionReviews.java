@@ -80,7 +80,8 @@ public class AdmissionReviews {
     /** Returns the namespace whose limits apply to the reviewed pod; empty for an invalid name and for the self-test. */
     static Optional<String> namespace(JsonNode request) {
         return Optional.of(request.path("namespace").asText())
-                .filter(name -> NAMESPACE.matcher(name).matches() && !request.path("uid").asText().equals(WebhookSelfTest.UID));
+                .filter(name -> NAMESPACE.matcher(name).matches()
+                        && !request.path("uid").asText().equals(WebhookSelfTest.UID));
     }
 
     private void inject(JsonNode request, ObjectNode response, boolean mayDeny, NamespaceLimits limits, JobOwner owner)

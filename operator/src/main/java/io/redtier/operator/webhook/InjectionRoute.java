@@ -31,6 +31,7 @@ public class InjectionRoute {
     public static final String PATH = "/inject";
     /** What follows is for people: API servers put it into the message of a pod that is not created. */
     private static final String REQUIRED = "/required/*";
+
     private static final long BYTES_IN_PROGRESS = 16 << 20;
 
     /** An API server does not wait longer for the whole review. */
@@ -132,7 +133,11 @@ public class InjectionRoute {
 
     private String answer(ReviewExchange exchange, boolean mayDeny, Lookups found) {
         try {
-            return reviews.answer(exchange.body(), mayDeny, found.limits().join(), found.owner().join());
+            return reviews.answer(
+                    exchange.body(),
+                    mayDeny,
+                    found.limits().join(),
+                    found.owner().join());
         } catch (JsonProcessingException e) {
             throw new CompletionException(e);
         }

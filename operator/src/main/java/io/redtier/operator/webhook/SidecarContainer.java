@@ -67,7 +67,8 @@ final class SidecarContainer {
                                 : List.of(PodParts.port(redirection.port().getName(), SidecarNames.PROXY_PORT)))
                 .addToPorts(PodParts.port(METRICS, SidecarNames.MANAGEMENT_PORT))
                 .withStartupProbe(probe("/health/live", 1, 60))
-                .withReadinessProbe(probe(annotations.waitForPolicy() ? "/health/ready?policy=true" : "/health/ready", 5, 1))
+                .withReadinessProbe(
+                        probe(annotations.waitForPolicy() ? "/health/ready?policy=true" : "/health/ready", 5, 1))
                 .withLivenessProbe(probe("/health/live", 10, 6))
                 .editResources()
                 .addToLimits(cpuLimit(redirection.container(), settings))
@@ -152,7 +153,8 @@ final class SidecarContainer {
 
     /** Returns the pod's termination grace period as a duration that the sidecar accepts. */
     static String gracePeriod(Pod pod) {
-        long seconds = Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), DEFAULT_GRACE_SECONDS);
+        long seconds =
+                Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), DEFAULT_GRACE_SECONDS);
         return seconds <= MAX_SECONDS ? Math.max(0, seconds) + "s" : Math.min(seconds / 3600 + 1, MAX_SECONDS) + "h";
     }
 

@@ -30,12 +30,16 @@ class PrefixGrantsTest {
 
     @Test
     void anUnreadableDeadlineHasExpired() {
-        assertThat(PrefixGrants.parse(List.of("a:", "b:"), "a: soon\n\nb:").needing(NEEDED, NOW, GRACE).permitted()).isEqualTo(NEEDED);
+        assertThat(PrefixGrants.parse(List.of("a:", "b:"), "a: soon\n\nb:")
+                        .needing(NEEDED, NOW, GRACE)
+                        .permitted())
+                .isEqualTo(NEEDED);
     }
 
     @Test
     void aConfirmationDoesNotCoverALaterRevocation() {
-        PrefixGrants revoked = PrefixGrants.parse(List.of("new:", "rl:shop:api:"), null).revoking(any -> true, NOW);
+        PrefixGrants revoked =
+                PrefixGrants.parse(List.of("new:", "rl:shop:api:"), null).revoking(any -> true, NOW);
         Map<String, Instant> checked = revoked.revokedUntil(NOW);
         PrefixGrants again = revoked.needing(NEEDED, NOW, GRACE).revoking(any -> true, NOW.plusSeconds(1));
 

@@ -1,30 +1,31 @@
 package io.redtier.operator.apiclient;
 
-import org.junit.jupiter.api.AfterAll;
-import io.fabric8.kubernetes.client.http.BasicBuilder;
-import org.junit.jupiter.api.BeforeAll;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.redtier.devcluster.EmbeddedCluster;
-import io.fabric8.kubernetes.client.http.Interceptor;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.List;
-import java.util.Map;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.redtier.testredis.NeedsLinux;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.http.HttpRequest;
-import io.fabric8.kubernetes.client.informers.cache.Store;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.informers.cache.Store;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.testredis.NeedsLinux;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @NeedsLinux
 class BoundedClientMockTest {
@@ -37,15 +38,29 @@ class BoundedClientMockTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        cluster = EmbeddedCluster.builder().directory(directory).plainClient().nodes(false).controllers(false).start();
+        cluster = EmbeddedCluster.builder()
+                .directory(directory)
+                .plainClient()
+                .nodes(false)
+                .controllers(false)
+                .start();
         Config config = cluster.client().getConfiguration();
-        client = new BoundedClient(new VertxHttpClientFactory().newBuilder(config).addOrReplaceInterceptor("record", new Interceptor() {
+        client = new BoundedClient(
+                new VertxHttpClientFactory().newBuilder(config).addOrReplaceInterceptor("record", new Interceptor() {
                     @Override
                     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                         REQUESTS.add(request.uri().toString());
                     }
-                }), config, new TolerantSerialization(new ObjectMapper(), true), 2 << 20);
-        client.resource(new NamespaceBuilder().withNewMetadata().withName("crowd").endMetadata().build()).create();
+                }),
+                config,
+                new TolerantSerialization(new ObjectMapper(), true),
+                2 << 20);
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName("crowd")
+                        .endMetadata()
+                        .build())
+                .create();
         for (int i = 0; i < 6; i++) {
             client.resource(map("crowd", "large-" + i, LARGE)).create();
         }
@@ -60,17 +75,37 @@ class BoundedClientMockTest {
 
     @Test
     void anInformerListsLargeObjectsInSmallPagesAndKeepsOnlyThoseThatAreRead() {
-        try (var informer = client.resources(ConfigMap.class).inAnyNamespace().withLabelSelector("test").runnableInformer(0).run()) {
+        try (var informer = client.resources(ConfigMap.class)
+                .inAnyNamespace()
+                .withLabelSelector("test")
+                .runnableInformer(0)
+                .run()) {
             Store<ConfigMap> store = informer.getStore();
             assertThat(REQUESTS).anyMatch(request -> request.endsWith("limit=1"));
-            assertThat(store.list()).hasSize(7).filteredOn(map -> !map.getData().isEmpty()).extracting(map -> map.getMetadata().getName()).containsExactly("small");
-            assertThat(Placeholder.is(client.getKubernetesSerialization().clone(store.getByKey("crowd/large-0")))).isTrue();
+            assertThat(store.list())
+                    .hasSize(7)
+                    .filteredOn(map -> !map.getData().isEmpty())
+                    .extracting(map -> map.getMetadata().getName())
+                    .containsExactly("small");
+            assertThat(Placeholder.is(client.getKubernetesSerialization().clone(store.getByKey("crowd/large-0"))))
+                    .isTrue();
 
-            assertThat(Placeholder.resolve(store.getByKey("crowd/large-0"), client).getData().get("key")).hasSameSizeAs(LARGE);
-            cluster.client().resource(map("crowd", "large-0", LARGE + "changed")).update();
-            await().atMost(Duration.ofMinutes(1)).until(() -> Placeholder.resolve(store.getByKey("crowd/large-0"), client).getData().get("key").endsWith("changed"));
+            assertThat(Placeholder.resolve(store.getByKey("crowd/large-0"), client)
+                            .getData()
+                            .get("key"))
+                    .hasSameSizeAs(LARGE);
+            cluster.client()
+                    .resource(map("crowd", "large-0", LARGE + "changed"))
+                    .update();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> Placeholder.resolve(store.getByKey("crowd/large-0"), client)
+                            .getData()
+                            .get("key")
+                            .endsWith("changed"));
 
-            assertThat(REQUESTS).filteredOn(request -> request.endsWith("/large-0")).hasSize(1);
+            assertThat(REQUESTS)
+                    .filteredOn(request -> request.endsWith("/large-0"))
+                    .hasSize(1);
         }
     }
 
@@ -79,8 +114,12 @@ class BoundedClientMockTest {
         assertThatThrownBy(() -> client.configMaps().inNamespace("crowd").list())
                 .hasMessageContaining("the configmaps of namespace crowd exceed the 2 MiB");
 
-        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertThat(
-                client.configMaps().inNamespace("crowd").withField("metadata.name", "large-1").list().getItems()).hasSize(1));
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertThat(client.configMaps()
+                        .inNamespace("crowd")
+                        .withField("metadata.name", "large-1")
+                        .list()
+                        .getItems())
+                .hasSize(1));
     }
 
     @Test
@@ -96,6 +135,13 @@ class BoundedClientMockTest {
     }
 
     private static ConfigMap map(String namespace, String name, String value) {
-        return new ConfigMapBuilder().withNewMetadata().withNamespace(namespace).withName(name).addToLabels("test", "true").endMetadata().addToData("key", value).build();
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .addToLabels("test", "true")
+                .endMetadata()
+                .addToData("key", value)
+                .build();
     }
 }

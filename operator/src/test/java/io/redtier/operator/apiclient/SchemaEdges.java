@@ -1,26 +1,26 @@
 package io.redtier.operator.apiclient;
 
-import java.util.ArrayList;
-import io.redtier.crds.policy.CachePolicy;
-import io.redtier.crds.externalredis.ExternalRedis;
-import java.nio.file.Files;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.Random;
-import io.redtier.crds.policy.RateLimitPolicy;
-import io.redtier.crds.backup.RedisBackup;
-import io.redtier.crds.rediscluster.RedisCluster;
-import io.fabric8.kubernetes.client.utils.Serialization;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.backup.RedisBackup;
+import io.redtier.crds.externalredis.ExternalRedis;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crdschema.CrdSchema;
 import io.redtier.crdschema.InvalidObjectException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
 
 /** Generates objects that the API server accepts, with values at the edges of their schemas. */
 public final class SchemaEdges {
@@ -39,7 +39,9 @@ public final class SchemaEdges {
             "RedisBackup", "clusterRef: {name: missing}",
             "ExternalRedis", "mode: Standalone, endpoints: [{host: 127.0.0.1}], auth: {secretRef: {name: missing}}",
             "CachePolicy", TARGET + "keyPrefix: 'edge:', caches: {one: {ttl: 1h}}, locks: {one: {}}, queues: {one: {}}",
-            "RateLimitPolicy", TARGET + "limits: {one: {algorithm: TokenBucket, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}]}}");
+            "RateLimitPolicy",
+                    TARGET
+                            + "limits: {one: {algorithm: TokenBucket, rate: {limit: 1, window: 1m}, key: [{from: ClientIp}]}}");
 
     /** These keep pods from starting and the operator from connecting. */
     private static final Pattern FIXED = Pattern.compile("/spec/(scheduling/nodeSelector|endpoints/0/host).*");
@@ -53,9 +55,11 @@ public final class SchemaEdges {
     public SchemaEdges(Class<? extends HasMetadata> kind) throws IOException {
         this.kind = kind;
         CustomResourceDefinition crd = Serialization.unmarshal(
-                Files.readString(Path.of("../crds", HasMetadata.getFullResourceName(kind) + "-v1.yml")), CustomResourceDefinition.class);
+                Files.readString(Path.of("../crds", HasMetadata.getFullResourceName(kind) + "-v1.yml")),
+                CustomResourceDefinition.class);
         validation = CrdSchema.of(crd, "v1alpha1");
-        JsonNode schema = JSON.valueToTree(crd.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema());
+        JsonNode schema =
+                JSON.valueToTree(crd.getSpec().getVersions().get(0).getSchema().getOpenAPIV3Schema());
         collect("/spec", schema.at("/properties/spec"));
     }
 
@@ -106,12 +110,15 @@ public final class SchemaEdges {
             return;
         }
         values(schema).forEach(value -> edges.add(new Edge(pointer, JSON.valueToTree(value), schema)));
-        schema.path("properties").properties().forEach(field -> collect(pointer + "/" + field.getKey(), field.getValue()));
+        schema.path("properties")
+                .properties()
+                .forEach(field -> collect(pointer + "/" + field.getKey(), field.getValue()));
         if (schema.has("items")) {
             collect(pointer + "/0", schema.get("items"));
         }
         if (schema.has("additionalProperties")) {
-            boolean isResources = schema.at("/additionalProperties/x-kubernetes-int-or-string").asBoolean();
+            boolean isResources = schema.at("/additionalProperties/x-kubernetes-int-or-string")
+                    .asBoolean();
             collect(pointer + (isResources ? "/memory" : "/one"), schema.get("additionalProperties"));
             if (schema.at("/additionalProperties/type").asText().equals("string")) {
                 edges.add(new Edge(pointer + "/" + "k".repeat(5000), JSON.valueToTree("v"), schema));
@@ -133,10 +140,18 @@ public final class SchemaEdges {
         }
         int longest = Math.min(schema.path("maxLength").asInt(5000), 5000);
         return switch (schema.path("type").asText()) {
-            case "integer" -> List.of(schema.path("minimum").asLong(Long.MIN_VALUE), schema.path("maximum").asLong(Long.MAX_VALUE));
-            case "number" -> List.of(Double.MIN_VALUE, schema.path("minimum").asDouble(-Double.MAX_VALUE), schema.path("maximum").asDouble(Double.MAX_VALUE));
+            case "integer" ->
+                List.of(
+                        schema.path("minimum").asLong(Long.MIN_VALUE),
+                        schema.path("maximum").asLong(Long.MAX_VALUE));
+            case "number" ->
+                List.of(
+                        Double.MIN_VALUE,
+                        schema.path("minimum").asDouble(-Double.MAX_VALUE),
+                        schema.path("maximum").asDouble(Double.MAX_VALUE));
             case "boolean" -> List.of(true, false);
-            case "string" -> List.of("", "a".repeat(longest), "9".repeat(longest), "é\"\n%s{", "1ms", "99999h", "999999Ti");
+            case "string" ->
+                List.of("", "a".repeat(longest), "9".repeat(longest), "é\"\n%s{", "1ms", "99999h", "999999Ti");
             default -> List.of();
         };
     }

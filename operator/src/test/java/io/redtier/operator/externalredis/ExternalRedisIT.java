@@ -88,10 +88,13 @@ class ExternalRedisIT {
                 .delete();
         eventually("the user goes with the last policy", () -> assertThat(users(redis))
                 .containsExactlyInAnyOrder("default", "somebody"));
-        eventually("the binding Secret is deleted", () -> assertThat(app.binding()).isEmpty());
+        eventually(
+                "the binding Secret is deleted", () -> assertThat(app.binding()).isEmpty());
 
         app.limit();
-        eventually("the password is new", () -> assertThat(app.binding().get("password")).isNotNull().isNotEqualTo(password));
+        eventually(
+                "the password is new",
+                () -> assertThat(app.binding().get("password")).isNotNull().isNotEqualTo(password));
         eventually("it comes back with the next one", () -> assertThat(users(redis))
                 .hasSize(3));
         app.client().resources(ExternalRedis.class).inNamespace(app.namespace()).delete();

@@ -32,7 +32,8 @@ class ExternalStatusTest {
     @Test
     void eachNewValueOfTheAnnotationRotatesThePasswordsOfWorkloadsOnce() {
         ExternalRedis external = Serialization.unmarshal(
-                "metadata: {namespace: shop, name: legacy}\nspec: {mode: Standalone, auth: {secretRef: {name: admin}}}", ExternalRedis.class);
+                "metadata: {namespace: shop, name: legacy}\nspec: {mode: Standalone, auth: {secretRef: {name: admin}}}",
+                ExternalRedis.class);
 
         assertThat(rotatedAt(external, WorkloadLogins.Shared, "a", 1)).isEmpty();
         assertThat(rotatedAt(external, WorkloadLogins.Own, "", 2)).isEmpty();
@@ -42,15 +43,18 @@ class ExternalStatusTest {
         assertThat(rotatedAt(external, WorkloadLogins.Own, "b", 6)).contains(6L);
     }
 
-    private static Optional<Long> rotatedAt(ExternalRedis external, WorkloadLogins logins, String request, long second) {
+    private static Optional<Long> rotatedAt(
+            ExternalRedis external, WorkloadLogins logins, String request, long second) {
         external.getMetadata().setAnnotations(Map.of("redtier.io/rotate-passwords", request));
-        external.setStatus(ExternalStatus.of(external, look("8.2.1", Optional.of(logins)), Instant.ofEpochSecond(second)));
+        external.setStatus(
+                ExternalStatus.of(external, look("8.2.1", Optional.of(logins)), Instant.ofEpochSecond(second)));
         return Optional.ofNullable(ClusterConnection.of(external).passwordRotation())
                 .map(change -> change.at().getEpochSecond());
     }
 
     private static List<Condition> conditions(String version) {
-        return ExternalStatus.of(new ExternalRedis(), look(version, Optional.empty()), Instant.parse("2027-01-01T00:00:00Z"))
+        return ExternalStatus.of(
+                        new ExternalRedis(), look(version, Optional.empty()), Instant.parse("2027-01-01T00:00:00Z"))
                 .getConditions();
     }
 

@@ -38,8 +38,8 @@ class ModuleCommandsIT {
     private static final AclUser USER = AclUser.withPassword(
             WorkloadUser.name(CATALOG), "app", WorkloadUser.rules(CATALOG, new TreeSet<>(Set.of("own:"))));
     private static final String CREATE_RULE = "ts.createrule own:1 KEY AGGREGATION avg 10";
-    private static final List<String> CALLS = List.of(
-            "json.mget own:1 KEY $", "cms.merge own:1 1 KEY", "tdigest.merge own:1 2 own:2 KEY", CREATE_RULE);
+    private static final List<String> CALLS =
+            List.of("json.mget own:1 KEY $", "cms.merge own:1 1 KEY", "tdigest.merge own:1 2 own:2 KEY", CREATE_RULE);
     private static final int OLD_MODULE = 11_202;
 
     @TempDir
@@ -85,12 +85,15 @@ class ModuleCommandsIT {
 
         reconcileRedisCluster(plan());
         assertThat(allowedWith("own:3")).isEqualTo(CALLS);
-        assertThat(plan().dataNodesFile(ServerCommands.ofApps(admin), any -> true, "").lines())
+        assertThat(plan().dataNodesFile(ServerCommands.ofApps(admin), any -> true, "")
+                        .lines())
                 .anyMatch(user -> user.contains(USER.name()) && user.contains("+json.mget"));
 
         admin.aclSetUser("default", "-command|getkeys", "-acl|getuser");
         reconcileExternalRedis();
-        assertThat(allowedWith("own:3")).as("the operator cannot check the server").isEmpty();
+        assertThat(allowedWith("own:3"))
+                .as("the operator cannot check the server")
+                .isEmpty();
     }
 
     @Test
@@ -122,8 +125,15 @@ class ModuleCommandsIT {
         Programs.assumeInstalled(Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler; install gcc");
         String module = directory.resolve("module.so").toString();
         Process compiler = new ProcessBuilder(
-                        "/usr/bin/cc", "-shared", "-fPIC", "-nostdlib", "-DFIXED=" + (fixed ? 1 : 0), "-DVERSION=" + version,
-                        "-o", module, "src/test/resources/modules/declared-keys.c")
+                        "/usr/bin/cc",
+                        "-shared",
+                        "-fPIC",
+                        "-nostdlib",
+                        "-DFIXED=" + (fixed ? 1 : 0),
+                        "-DVERSION=" + version,
+                        "-o",
+                        module,
+                        "src/test/resources/modules/declared-keys.c")
                 .redirectErrorStream(true)
                 .start();
         String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -134,7 +144,8 @@ class ModuleCommandsIT {
 
     private static UserPlan plan() {
         UserPlan plain = UserPlans.plan("secret");
-        return new UserPlan(plain.internal(), plain.given(), List.of(ClientUser.withPassword("app"), USER), "", Map.of());
+        return new UserPlan(
+                plain.internal(), plain.given(), List.of(ClientUser.withPassword("app"), USER), "", Map.of());
     }
 
     private void reconcileExternalRedis() {
@@ -150,7 +161,9 @@ class ModuleCommandsIT {
     }
 
     private List<String> allowedWith(String key) {
-        return CALLS.stream().filter(call -> mayRun(USER.name(), call.replace("KEY", key))).toList();
+        return CALLS.stream()
+                .filter(call -> mayRun(USER.name(), call.replace("KEY", key)))
+                .toList();
     }
 
     private boolean mayRun(String user, String call) {

@@ -53,7 +53,9 @@ class SilentServersMockTest {
                 }
                 await().atMost(PATIENCE).until(() -> withStatus(client, "slow") == 3 * THREADS);
             } finally {
-                ExecutorService scheduler = operator.getConfigurationService().getExecutorServiceManager().scheduledExecutorService();
+                ExecutorService scheduler = operator.getConfigurationService()
+                        .getExecutorServiceManager()
+                        .scheduledExecutorService();
                 operator.stop();
                 scheduler.shutdownNow();
             }
@@ -78,7 +80,8 @@ class SilentServersMockTest {
     }
 
     private static void create(KubernetesClient client, String namespace, int count, int port, String more) {
-        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}").create();
+        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}")
+                .create();
         for (int i = 0; i < count; i++) {
             client.resource("""
                     apiVersion: redtier.io/v1
@@ -91,7 +94,10 @@ class SilentServersMockTest {
 
     private static long withStatus(KubernetesClient client, String namespace) {
         return client.resources(ExternalRedis.class).inNamespace(namespace).list().getItems().stream()
-                .filter(external -> external.getStatus() != null && ExternalReady.TYPE.findIn(external.getStatus().getConditions()).isPresent())
+                .filter(external -> external.getStatus() != null
+                        && ExternalReady.TYPE
+                                .findIn(external.getStatus().getConditions())
+                                .isPresent())
                 .count();
     }
 }

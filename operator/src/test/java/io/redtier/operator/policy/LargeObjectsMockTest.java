@@ -1,13 +1,15 @@
 package io.redtier.operator.policy;
 
-import io.redtier.crds.policy.CachePolicy;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.redtier.crds.rediscluster.RedisCluster;
-import io.fabric8.kubernetes.api.model.Secret;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.redtier.crds.policy.CachePolicy;
+import io.redtier.crds.rediscluster.RedisCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 /** Objects of which the operator caches only placeholders work like all others. */
 @ExtendWith(PolicyWorldExtension.class)
 class LargeObjectsMockTest {
@@ -29,10 +31,13 @@ class LargeObjectsMockTest {
             enlarge(RedisCluster.class, "redis");
             enlarge(Secret.class, "redis-auth");
         });
-        world.edit(world.client().resources(CachePolicy.class).inNamespace("large").withName("catalog"),
+        world.edit(
+                world.client().resources(CachePolicy.class).inNamespace("large").withName("catalog"),
                 policy -> policy.getSpec().getCaches().get("products").setTtl("5m"));
 
-        world.eventually("the change is in Redis", () -> assertThat(world.inRedis("large").caches().get("products").ttl()).isEqualTo(Duration.ofMinutes(5)));
+        world.eventually("the change is in Redis", () -> assertThat(
+                        world.inRedis("large").caches().get("products").ttl())
+                .isEqualTo(Duration.ofMinutes(5)));
     }
 
     private void enlarge(Class<? extends HasMetadata> kind, String name) {

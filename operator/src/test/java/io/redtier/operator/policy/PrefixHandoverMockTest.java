@@ -55,9 +55,11 @@ class PrefixHandoverMockTest {
         try (Jedis previous = new Jedis(world.redis().host(), 6379, 60_000);
                 Jedis admin = world.redis().connect()) {
             previous.auth(secrets.binding("username"), secrets.binding("password"));
-            CompletableFuture<List<String>> blocked =
-                    CompletableFuture.supplyAsync(() -> previous.blpop(0, "orders:eu:jobs")).exceptionally(denied -> null);
-            world.eventually("the client is blocked", () -> assertThat(admin.clientList()).contains("cmd=blpop"));
+            CompletableFuture<List<String>> blocked = CompletableFuture.supplyAsync(
+                            () -> previous.blpop(0, "orders:eu:jobs"))
+                    .exceptionally(denied -> null);
+            world.eventually("the client is blocked", () -> assertThat(admin.clientList())
+                    .contains("cmd=blpop"));
             shared.obtain("next-a", "other:");
             assertThat(mayRead(world.redis(), "next-a", "orders:eu:")).isTrue();
 
@@ -75,7 +77,8 @@ class PrefixHandoverMockTest {
         SharedRedis shared = SharedRedis.create(world, "move", ClusterKind.RedisCluster, "move-a", "move-b");
         shared.obtain("move-a", "moved:");
         try (RedisProcess second = RedisProcess.withPassword(directory, PolicyWorld.PASSWORD)) {
-            new PolicyObjects(world.client(), second.host(), PolicyWorld.PASSWORD).redisCluster("move-a", "redis", "noeviction", "");
+            new PolicyObjects(world.client(), second.host(), PolicyWorld.PASSWORD)
+                    .redisCluster("move-a", "redis", "noeviction", "");
             new SharedRedis(world, "move-a", ClusterKind.RedisCluster).claim("move-a", "moved:");
 
             shared.obtain("move-b", "moved:");
@@ -97,19 +100,25 @@ class PrefixHandoverMockTest {
                 Jedis admin = replica.connect()) {
             shared.setReplica(replica, true);
             shared.obtain(previous, "wait:");
-            world.eventually("the replica has the user", () -> assertThat(mayRead(replica, previous, "wait:")).isTrue());
+            world.eventually("the replica has the user", () -> assertThat(mayRead(replica, previous, "wait:"))
+                    .isTrue());
             admin.configSet("requirepass", "unknown to the operator");
             shared.setReplica(replica, false);
             shared.deletePolicy(previous);
-            world.eventually("the user is removed", () -> assertThat(Optional.ofNullable(shared.userSecret(previous).get()).flatMap(UserSecret::read)).isEmpty());
+            world.eventually("the user is removed", () -> assertThat(
+                            Optional.ofNullable(shared.userSecret(previous).get())
+                                    .flatMap(UserSecret::read))
+                    .isEmpty());
 
             world.restartOperator(() -> {
                 admin.aclLogReset();
                 shared.claim(next, "wait:");
             });
 
-            assertThat(world.condition(next, "catalog", "Accepted", "WaitingForRevocation")).doesNotContain(previous);
-            world.eventually("the operator has tried the replica repeatedly", () -> assertThat(failedLogins(admin)).isGreaterThan(2));
+            assertThat(world.condition(next, "catalog", "Accepted", "WaitingForRevocation"))
+                    .doesNotContain(previous);
+            world.eventually("the operator has tried the replica repeatedly", () -> assertThat(failedLogins(admin))
+                    .isGreaterThan(2));
             assertThat(mayRead(world.redis(), next, "wait:")).isFalse();
             shared.obtain(next, "never-used:");
 
@@ -124,7 +133,9 @@ class PrefixHandoverMockTest {
 
     private static long failedLogins(Jedis admin) {
         List<?> entries = (List<?>) admin.sendCommand(Protocol.Command.ACL, "LOG");
-        return entries.stream().mapToLong(entry -> (Long) ((List<?>) entry).get(1)).sum();
+        return entries.stream()
+                .mapToLong(entry -> (Long) ((List<?>) entry).get(1))
+                .sum();
     }
 
     @Test
@@ -134,8 +145,10 @@ class PrefixHandoverMockTest {
         shared.obtain("grace-a", "second:");
         Resource<Secret> secret = shared.userSecret("grace-a");
         // The format of 1.2.0: both prefixes are in the rules, and neither has a deadline.
-        world.restartOperator(() -> world.edit(secret, user -> user.getMetadata().getAnnotations().remove(DEADLINES)));
-        world.eventually("the deadline is stored", () -> assertThat(deadlines(secret)).startsWith("first: "));
+        world.restartOperator(() ->
+                world.edit(secret, user -> user.getMetadata().getAnnotations().remove(DEADLINES)));
+        world.eventually(
+                "the deadline is stored", () -> assertThat(deadlines(secret)).startsWith("first: "));
         String stored = deadlines(secret);
         try (Jedis admin = world.redis().connect()) {
             // Unreadable reports keep the user after the deletion of its policy.
@@ -151,7 +164,8 @@ class PrefixHandoverMockTest {
 
         world.edit(secret, user -> user.getMetadata().getAnnotations().put(DEADLINES, "first: 2020-01-01T00:00:00Z"));
 
-        world.eventually("the revocation is confirmed", () -> assertThat(deadlines(secret)).isNull());
+        world.eventually("the revocation is confirmed", () -> assertThat(deadlines(secret))
+                .isNull());
         assertThat(mayRead(world.redis(), "grace-a", "first:")).isFalse();
     }
 
@@ -172,7 +186,8 @@ class PrefixHandoverMockTest {
         assertThat(world.condition("rule-a", "catalog", "Accepted", "NotAllowed"))
                 .contains("spec.keyPrefix", "start it with \"rule-a:\"", "spec.access.allowedKeyPrefixes");
         shared.obtain("rule-a", "rule-a:app:");
-        world.eventually("there is no grace period", () -> assertThat(mayRead(world.redis(), "rule-a", "sessions:")).isFalse());
+        world.eventually("there is no grace period", () -> assertThat(mayRead(world.redis(), "rule-a", "sessions:"))
+                .isFalse());
         shared.claim("rule-a", "sessions:");
         shared.obtain("rule-b", "sessions:");
     }

@@ -48,20 +48,28 @@ class PrefixOnlyPolicyMockTest {
                 .contains("healthy:", "Secret deployment-catalog-redtier-binding");
         WorkloadSecrets secrets = new WorkloadSecrets(world, namespace);
         assertRestricted(secrets, secrets.binding("password"));
-        var policy = world.client().resources(CachePolicy.class).inNamespace(namespace).withName("carts");
+        var policy = world.client()
+                .resources(CachePolicy.class)
+                .inNamespace(namespace)
+                .withName("carts");
         assertThat(policy.get().getStatus().getInstances()).isNull();
         assertThat(policy.get().getStatus().getConditions())
                 .noneMatch(condition -> condition.getMessage().contains("warning"))
                 .extracting(Condition::getType)
                 .containsExactlyInAnyOrder("Accepted", "Enforced");
-        world.eventually("no alert has a cause", () -> assertThat(
-                        world.metrics().find("redtier.policy.problem").tag("namespace", namespace).gauges())
+        world.eventually("no alert has a cause", () -> assertThat(world.metrics()
+                        .find("redtier.policy.problem")
+                        .tag("namespace", namespace)
+                        .gauges())
                 .isEmpty());
-        world.eventually("the status counts the keys", () -> assertThat(policy.get().getStatus().getUsage()).hasSize(1));
+        world.eventually(
+                "the status counts the keys",
+                () -> assertThat(policy.get().getStatus().getUsage()).hasSize(1));
 
         policy.delete();
 
-        world.eventually("the user is removed", () -> assertThat(secrets.ofUser()).isNull());
+        world.eventually(
+                "the user is removed", () -> assertThat(secrets.ofUser()).isNull());
     }
 
     @Test
@@ -112,13 +120,18 @@ class PrefixOnlyPolicyMockTest {
         rotated.setName("redis-binding");
         rotated.setPasswordRotatedAt(Instant.now().minus(Duration.ofHours(2)).toString());
 
-        world.client().resources(RedisCluster.class).inNamespace("prefix-rotated").withName("redis").editStatus(cluster -> {
-            cluster.getStatus().setBinding(rotated);
-            return cluster;
-        });
+        world.client()
+                .resources(RedisCluster.class)
+                .inNamespace("prefix-rotated")
+                .withName("redis")
+                .editStatus(cluster -> {
+                    cluster.getStatus().setBinding(rotated);
+                    return cluster;
+                });
 
-        world.eventually("the previous password expires", () -> assertThatThrownBy(() -> assertRestricted(secrets, previous))
-                .hasMessageContaining("WRONGPASS"));
+        world.eventually(
+                "the previous password expires", () -> assertThatThrownBy(() -> assertRestricted(secrets, previous))
+                        .hasMessageContaining("WRONGPASS"));
         world.eventually("the new password works", () -> assertRestricted(secrets, secrets.binding("password")));
         assertThat(secrets.binding("url")).contains(secrets.binding("password"));
     }
@@ -151,7 +164,8 @@ class PrefixOnlyPolicyMockTest {
         try (Jedis jedis = world.redis().connect()) {
             jedis.auth(secrets.binding("username"), password);
             assertThat(jedis.info()).as("the ready check of clients").contains("loading:0");
-            assertThat(jedis.set(secrets.binding("key-prefix") + "ann", "3 items")).isEqualTo("OK");
+            assertThat(jedis.set(secrets.binding("key-prefix") + "ann", "3 items"))
+                    .isEqualTo("OK");
             assertThatThrownBy(() -> jedis.get("orders:ann")).hasMessageContaining("NOPERM");
         }
     }

@@ -154,9 +154,12 @@ class RateLimitServiceMockTest {
         shop.policy("first", ingressRef("a"), "10.0.0.0/40");
         shop.condition("first", "Accepted", "Invalid");
 
-        world.edit(shop.policy("second"), policy -> policy.getSpec().getGateway().getPods().get(0).setNamespace("third"));
+        world.edit(
+                shop.policy("second"),
+                policy -> policy.getSpec().getGateway().getPods().get(0).setNamespace("third"));
 
-        world.eventually("the new gateway may call", () -> assertThat(callers(shop)).contains("third"));
+        world.eventually(
+                "the new gateway may call", () -> assertThat(callers(shop)).contains("third"));
         assertThat(callers(shop)).containsOnly("first", "third");
     }
 

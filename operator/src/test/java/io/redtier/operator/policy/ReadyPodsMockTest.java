@@ -103,7 +103,8 @@ class ReadyPodsMockTest {
             becomeReady(namespace, "missed", 1);
         }
 
-        assertThat(world.condition(namespace, "catalog", "Enforced", "NotYetLoaded")).contains("no sidecar in missed");
+        assertThat(world.condition(namespace, "catalog", "Enforced", "NotYetLoaded"))
+                .contains("no sidecar in missed");
     }
 
     private static void report(Workload workload, String pod) {

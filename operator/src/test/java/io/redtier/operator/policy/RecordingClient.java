@@ -1,20 +1,19 @@
 package io.redtier.operator.policy;
 
-import io.redtier.operator.apiclient.BoundedClient;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.redtier.operator.apiclient.TolerantSerialization;
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
+import io.redtier.operator.apiclient.BoundedClient;
+import io.redtier.operator.apiclient.TolerantSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,29 +35,35 @@ final class RecordingClient implements AutoCloseable {
     RecordingClient(EmbeddedCluster cluster) {
         try {
             Config config = operatorConfig(cluster);
-client = new BoundedClient(new VertxHttpClientFactory().newBuilder(config).addOrReplaceInterceptor("writes", new Interceptor() {
-                        @Override
-                        public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-                            String path = request.uri().getPath();
-                            if (denied != null && path.endsWith(denied)) {
-                                throw new KubernetesClientException(new StatusBuilder()
-                                        .withCode(403)
-                                        .withMessage("forbidden")
-                                        .build());
-                            }
-                            if (request.method().equals("GET")
-                                    && path.endsWith("/secrets")
-                                    && !String.valueOf(request.uri().getQuery()).contains("labelSelector=")) {
-                                readsOfAllSecrets.add(request.method() + " " + path);
-                            }
-                            if (!request.method().equals("GET")) {
-                                writes.add(request.method() + " " + path);
-                                if (lost != null && path.contains(lost)) {
-                                    throw new KubernetesClientException("lost by the test: " + path);
+            client = new BoundedClient(
+                    new VertxHttpClientFactory()
+                            .newBuilder(config)
+                            .addOrReplaceInterceptor("writes", new Interceptor() {
+                                @Override
+                                public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                                    String path = request.uri().getPath();
+                                    if (denied != null && path.endsWith(denied)) {
+                                        throw new KubernetesClientException(new StatusBuilder()
+                                                .withCode(403)
+                                                .withMessage("forbidden")
+                                                .build());
+                                    }
+                                    if (request.method().equals("GET")
+                                            && path.endsWith("/secrets")
+                                            && !String.valueOf(request.uri().getQuery())
+                                                    .contains("labelSelector=")) {
+                                        readsOfAllSecrets.add(request.method() + " " + path);
+                                    }
+                                    if (!request.method().equals("GET")) {
+                                        writes.add(request.method() + " " + path);
+                                        if (lost != null && path.contains(lost)) {
+                                            throw new KubernetesClientException("lost by the test: " + path);
+                                        }
+                                    }
                                 }
-                            }
-                        }
-                    }), config, SERIALIZATION);
+                            }),
+                    config,
+                    SERIALIZATION);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -52,9 +52,11 @@ record SharedRedis(PolicyWorld world, String namespace, ClusterKind kind) {
                   endpoints: [{host: %s}]
                   auth: {secretRef: {name: login}}
                   access: {allowedNamespaces: {from: All}}
-                """.formatted(namespace, world.redis().host()));
+                """.formatted(
+                        namespace, world.redis().host()));
         external().editStatus(external -> {
-            external.setStatus(Serialization.unmarshal("""
+            external.setStatus(
+                    Serialization.unmarshal("""
                     server: Redis 7.0.15
                     evictionPolicy: noeviction
                     workloadLogins: Own
@@ -69,7 +71,10 @@ record SharedRedis(PolicyWorld world, String namespace, ClusterKind kind) {
         NodeRole role = reachable ? NodeRole.Replica : NodeRole.Unknown;
         if (kind == ClusterKind.ExternalRedis) {
             external().editStatus(external -> {
-                external.getStatus().setNodes(List.of(external.getStatus().getNodes().get(0), new ExternalNodeStatus(replica.address(), role)));
+                external.getStatus()
+                        .setNodes(List.of(
+                                external.getStatus().getNodes().get(0),
+                                new ExternalNodeStatus(replica.address(), role)));
                 return external;
             });
             return;
@@ -79,7 +84,8 @@ record SharedRedis(PolicyWorld world, String namespace, ClusterKind kind) {
             world.objects().primary(namespace, "redis", replica.host());
         }
         cluster().editStatus(cluster -> {
-            cluster.getStatus().setNodes(List.of(node("pod-0", world.redis(), NodeRole.Primary), node("pod-1", replica, role)));
+            cluster.getStatus()
+                    .setNodes(List.of(node("pod-0", world.redis(), NodeRole.Primary), node("pod-1", replica, role)));
             return cluster;
         });
     }
@@ -98,33 +104,50 @@ record SharedRedis(PolicyWorld world, String namespace, ClusterKind kind) {
     }
 
     private Resource<RedisCluster> cluster() {
-        return world.client().resources(RedisCluster.class).inNamespace(namespace).withName("redis");
+        return world.client()
+                .resources(RedisCluster.class)
+                .inNamespace(namespace)
+                .withName("redis");
     }
 
     private Resource<ExternalRedis> external() {
-        return world.client().resources(ExternalRedis.class).inNamespace(namespace).withName("redis");
+        return world.client()
+                .resources(ExternalRedis.class)
+                .inNamespace(namespace)
+                .withName("redis");
     }
 
     void claim(String tenant, String prefix) {
-        world.objects().cachePolicy(tenant, "catalog", "{kind: %s, name: redis, namespace: %s}".formatted(kind, namespace), prefix, "caches: {products: {ttl: 1h}}");
+        world.objects()
+                .cachePolicy(
+                        tenant,
+                        "catalog",
+                        "{kind: %s, name: redis, namespace: %s}".formatted(kind, namespace),
+                        prefix,
+                        "caches: {products: {ttl: 1h}}");
     }
 
     /** Claims a prefix, and waits until the tenant can use it. */
     void obtain(String tenant, String prefix) {
         claim(tenant, prefix);
         world.eventually(tenant + " has " + prefix, () -> {
-            assertThat(world.published(tenant).caches().values()).anyMatch(cache -> cache.keyPrefix().equals(prefix));
+            assertThat(world.published(tenant).caches().values())
+                    .anyMatch(cache -> cache.keyPrefix().equals(prefix));
             assertThat(mayRead(world.redis(), tenant, prefix)).isTrue();
         });
     }
 
     void deletePolicy(String tenant) {
         world.client().resources(CachePolicy.class).inNamespace(tenant).delete();
-        world.eventually("the document is withdrawn", () -> assertThat(world.configMap(tenant)).isNull());
+        world.eventually("the document is withdrawn", () -> assertThat(world.configMap(tenant))
+                .isNull());
     }
 
     Resource<Secret> userSecret(String tenant) {
-        return world.client().secrets().inNamespace(namespace).withName(UserSecret.name(kind.uniqueName("redis"), new Workload(tenant, "Deployment", "catalog")));
+        return world.client()
+                .secrets()
+                .inNamespace(namespace)
+                .withName(UserSecret.name(kind.uniqueName("redis"), new Workload(tenant, "Deployment", "catalog")));
     }
 
     /** Asks a Redis node whether a user of the tenant may read a key with the prefix. */

@@ -47,7 +47,8 @@ class TenantObjectsMockTest {
 
         withdrawDocumentThatNames("open", "insider");
 
-        assertThat(world.inRedis("insider").clusters().get("open/redis").endpoints()).containsExactly("redis.open.svc:6379");
+        assertThat(world.inRedis("insider").clusters().get("open/redis").endpoints())
+                .containsExactly("redis.open.svc:6379");
     }
 
     private void withdrawDocumentThatNames(String owner, String tenant) {
@@ -57,11 +58,15 @@ class TenantObjectsMockTest {
                  "workload": {"namespace": "%s", "kind": "Deployment", "name": "catalog"},
                  "clusters": {"%s/redis": {"mode": "Standalone", "endpoints": ["127.0.0.1:1"]}}}
                 """.formatted(tenant, owner)));
-        world.eventually("the ConfigMap is deleted", () -> assertThat(world.configMap(tenant)).isNull());
+        world.eventually("the ConfigMap is deleted", () -> assertThat(world.configMap(tenant))
+                .isNull());
     }
 
     private void writeDocument(String json) {
-        world.client().resource(PublishedObjects.configMap(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)), List.of())).create();
+        world.client()
+                .resource(PublishedObjects.configMap(
+                        PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)), List.of()))
+                .create();
     }
 
     @Test
@@ -75,7 +80,9 @@ class TenantObjectsMockTest {
         world.restartOperator(() -> {
             writeDocument(genuine.replace("\"counted\"", "\"prober\"").replace("counted/quota", "prober/quota"));
             world.objects().limitPolicy("prober", "quota", 5);
-            world.edit(probe(), policy -> policy.getMetadata().getAnnotations().put("redtier.io/quota", "show/1/quota//alice"));
+            world.edit(
+                    probe(),
+                    policy -> policy.getMetadata().getAnnotations().put("redtier.io/quota", "show/1/quota//alice"));
         });
 
         world.condition(RateLimitPolicy.class, "prober", "quota", "Accepted", "ClusterNotFound");
@@ -83,7 +90,10 @@ class TenantObjectsMockTest {
     }
 
     private Resource<RateLimitPolicy> probe() {
-        return world.client().resources(RateLimitPolicy.class).inNamespace("prober").withName("quota");
+        return world.client()
+                .resources(RateLimitPolicy.class)
+                .inNamespace("prober")
+                .withName("quota");
     }
 
     @Test
@@ -99,7 +109,9 @@ class TenantObjectsMockTest {
 
         shared.setAccess("allowedNamespaces: {from: Same}");
 
-        world.eventually("the user is removed", () -> assertThat(shared.userSecret("frozen-a").get()).isNull());
+        world.eventually(
+                "the user is removed",
+                () -> assertThat(shared.userSecret("frozen-a").get()).isNull());
         assertThat(mayRead(world.redis(), "frozen-a", "frozen:")).isFalse();
         shared.obtain("frozen", "frozen:");
     }
@@ -115,18 +127,24 @@ class TenantObjectsMockTest {
         world.restartOperator(() -> {
             shared.setAccess("allowedNamespaces: {from: All}\nallowedKeyPrefixes: [{prefix: '{namespace}:'}]");
             world.edit(
-                    world.client().resources(CachePolicy.class).inNamespace("stale-a").withName("catalog"),
+                    world.client()
+                            .resources(CachePolicy.class)
+                            .inNamespace("stale-a")
+                            .withName("catalog"),
                     policy -> policy.getMetadata().getAnnotations().put("redtier.io/empty", "1"));
         });
 
-        assertThat(world.condition("stale-a", "catalog", "CachesNotEmptied", "ClusterNotReady")).contains("may not use the key prefix");
+        assertThat(world.condition("stale-a", "catalog", "CachesNotEmptied", "ClusterNotReady"))
+                .contains("may not use the key prefix");
         try (Jedis admin = world.redis().connect()) {
             assertThat(admin.keys("lost:*")).isEmpty();
         }
     }
 
     private void freezeDocument(String tenant) {
-        world.edit(world.client().configMaps().inNamespace(tenant).withName("deployment-catalog-redtier"), map -> map.setImmutable(true));
+        world.edit(
+                world.client().configMaps().inNamespace(tenant).withName("deployment-catalog-redtier"),
+                map -> map.setImmutable(true));
     }
 
     @Test
@@ -135,7 +153,11 @@ class TenantObjectsMockTest {
         world.objects().shop("named");
         Workload workload = new Workload("named", "Deployment", "catalog");
         Secret secret = UserSecret.of(
-                world.client().resources(RedisCluster.class).inNamespace("meddler").withName("redis").get(),
+                world.client()
+                        .resources(RedisCluster.class)
+                        .inNamespace("meddler")
+                        .withName("redis")
+                        .get(),
                 workload,
                 AclUser.withPassword(WorkloadUser.name(workload), "any", List.of("+get", "")));
         secret.setImmutable(true);

@@ -104,7 +104,8 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
 
     /** Runs an action, such as {@code get/ann}, and returns its result or error. */
     String call(String action) throws IOException {
-        URLConnection connection = URI.create("http://" + requireNonNull(pod().getStatus().getPodIP()) + ":8080/" + action)
+        URLConnection connection = URI.create(
+                        "http://" + requireNonNull(pod().getStatus().getPodIP()) + ":8080/" + action)
                 .toURL()
                 .openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout(30_000);
@@ -118,13 +119,26 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
     }
 
     String binding(String entry) {
-        String encoded = kubernetes.client().secrets().inNamespace(namespace)
-                .withName("deployment-carts-redtier-binding").get().getData().get(entry);
+        String encoded = kubernetes
+                .client()
+                .secrets()
+                .inNamespace(namespace)
+                .withName("deployment-carts-redtier-binding")
+                .get()
+                .getData()
+                .get(entry);
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
     Pod pod() {
-        return kubernetes.client().pods().inNamespace(namespace).withLabel("app", "carts").list().getItems().get(0);
+        return kubernetes
+                .client()
+                .pods()
+                .inNamespace(namespace)
+                .withLabel("app", "carts")
+                .list()
+                .getItems()
+                .get(0);
     }
 
     String log() {
@@ -140,7 +154,13 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
 
     @Override
     public void close() {
-        kubernetes.client().apps().deployments().inNamespace(namespace).withName("carts").delete();
+        kubernetes
+                .client()
+                .apps()
+                .deployments()
+                .inNamespace(namespace)
+                .withName("carts")
+                .delete();
         kubernetes.client().resources(CachePolicy.class).inNamespace(namespace).delete();
     }
 }

@@ -36,7 +36,8 @@ class LeakRunbookIT {
 
     private static final String NAMESPACE = "leaked";
     private static final String BINDING = "deployment-catalog-redtier-binding";
-    private static final Path PLUGIN = Path.of("../plugin/target/kubectl-redtier.jar").toAbsolutePath();
+    private static final Path PLUGIN =
+            Path.of("../plugin/target/kubectl-redtier.jar").toAbsolutePath();
     private static final String SPEC = """
             mode: Sentinel
             version: "7.0"
@@ -87,7 +88,8 @@ class LeakRunbookIT {
     @Slow(minutes = 10)
     void everyLeakedPasswordLosesItsAccessOnRedisNodesAndSentinels(@TempDir Path directory) throws IOException {
         Programs.assumeInstalled(
-                Shell.tools().isPresent() && Files.exists(PLUGIN), "no kubectl or plugin; ./redtier test provides both");
+                Shell.tools().isPresent() && Files.exists(PLUGIN),
+                "no kubectl or plugin; ./redtier test provides both");
         shell = new Shell(kubernetes, directory);
         shop = new ClusterUnderTest(kubernetes, NAMESPACE, SPEC);
         shell.run(OBJECTS);
@@ -120,7 +122,8 @@ class LeakRunbookIT {
                 kubectl patch rdc shop -n leaked --type merge -p '{"spec": {"auth": {"rotation": {"overlap": "1h"}}}}'
                 """);
         shop.awaitApplied();
-        assertThat(run("Lock out an administrator", "").lines().filter("reports"::equals)).hasSize(5);
+        assertThat(run("Lock out an administrator", "").lines().filter("reports"::equals))
+                .hasSize(5);
         assertRejected(leaked);
         assertOpen(renewed);
         shop.write(10, 1);
@@ -160,22 +163,31 @@ class LeakRunbookIT {
     private String entry(String name, String key) {
         return await(key + " of the Secret " + name)
                 .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> PasswordEntry.read(shop.client().secrets().inNamespace(NAMESPACE).withName(name).get(), key), Optional::isPresent)
+                .until(
+                        () -> PasswordEntry.read(
+                                shop.client()
+                                        .secrets()
+                                        .inNamespace(NAMESPACE)
+                                        .withName(name)
+                                        .get(),
+                                key),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 
     private List<Session> open(String user, String password) {
         List<Session> sessions = new ArrayList<>();
-        Map.of(Labels.REDIS, 6379, Labels.SENTINEL, 26379).forEach((component, port) -> shop.pods(component).forEach(pod -> {
-            String ip = pod.getStatus().getPodIP();
-            Jedis connection = new Jedis(ip, port, 20_000);
-            opened.add(connection);
-            await(user + " can authenticate")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .ignoreException(JedisAccessControlException.class)
-                    .until(() -> connection.auth(user, password).equals("OK"));
-            sessions.add(new Session(ip, port, user, password, connection));
-        }));
+        Map.of(Labels.REDIS, 6379, Labels.SENTINEL, 26379)
+                .forEach((component, port) -> shop.pods(component).forEach(pod -> {
+                    String ip = pod.getStatus().getPodIP();
+                    Jedis connection = new Jedis(ip, port, 20_000);
+                    opened.add(connection);
+                    await(user + " can authenticate")
+                            .atMost(ClusterUnderTest.PATIENCE)
+                            .ignoreException(JedisAccessControlException.class)
+                            .until(() -> connection.auth(user, password).equals("OK"));
+                    sessions.add(new Session(ip, port, user, password, connection));
+                }));
         assertThat(sessions).hasSize(5);
         return sessions;
     }
@@ -183,7 +195,8 @@ class LeakRunbookIT {
     private static void assertRejected(List<Session> sessions) {
         assertThat(sessions).allSatisfy(session -> {
             try (Jedis again = new Jedis(session.ip(), session.port(), 20_000)) {
-                assertThatThrownBy(() -> again.auth(session.user(), session.password())).hasMessageStartingWith("WRONGPASS");
+                assertThatThrownBy(() -> again.auth(session.user(), session.password()))
+                        .hasMessageStartingWith("WRONGPASS");
             }
         });
     }
@@ -193,6 +206,7 @@ class LeakRunbookIT {
     }
 
     private static void assertClosed(List<Session> sessions) {
-        assertThat(sessions).allSatisfy(session -> assertThatThrownBy(session.connection()::ping).isInstanceOf(JedisConnectionException.class));
+        assertThat(sessions).allSatisfy(session -> assertThatThrownBy(session.connection()::ping)
+                .isInstanceOf(JedisConnectionException.class));
     }
 }

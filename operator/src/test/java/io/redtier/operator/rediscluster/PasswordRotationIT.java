@@ -41,9 +41,11 @@ class PasswordRotationIT {
             Map<String, String> before = auth.get().getData();
             for (String missing : List.of("first-account", "second-account")) {
                 shop.apply(spec + "podTemplate: {spec: {serviceAccountName: " + missing + "}}");
-                await("the spec is blocked")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> shop.condition("ConfigurationApplied").orElseThrow().getMessage().contains(missing));
+                await("the spec is blocked").atMost(ClusterUnderTest.PATIENCE).until(() -> shop.condition(
+                                "ConfigurationApplied")
+                        .orElseThrow()
+                        .getMessage()
+                        .contains(missing));
                 shop.annotate("redtier.io/rotate-passwords", "leak");
             }
             assertThat(auth.get().getData()).isEqualTo(before);

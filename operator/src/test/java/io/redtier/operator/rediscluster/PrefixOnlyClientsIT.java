@@ -65,7 +65,8 @@ class PrefixOnlyClientsIT {
     @Test
     @Slow
     void sentinelModeThroughTheServiceAndTheSentinels() throws IOException {
-        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "ioredis-sentinel", SPEC + "mode: Sentinel\nreplicas: 1\n");
+        try (ClusterUnderTest shop =
+                        new ClusterUnderTest(kubernetes, "ioredis-sentinel", SPEC + "mode: Sentinel\nreplicas: 1\n");
                 IoredisApp app = new IoredisApp(kubernetes, shop.namespace())) {
             shop.awaitHealthy();
             app.start(ClusterKind.RedisCluster);
@@ -101,12 +102,19 @@ class PrefixOnlyClientsIT {
             for (String manifest : manifests.split("---\n", -1)) {
                 kubernetes.client().resource(manifest).create();
             }
-            var external = kubernetes.client().resources(ExternalRedis.class).inNamespace(app.namespace()).withName("shop");
+            var external = kubernetes
+                    .client()
+                    .resources(ExternalRedis.class)
+                    .inNamespace(app.namespace())
+                    .withName("shop");
             app.start(ClusterKind.ExternalRedis);
             String previous = app.binding("password");
 
-            assertIsolatedThroughARotation(app, () -> external.patch(
-                    PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"annotations\": {\"" + ROTATE + "\": \"1\"}}}"));
+            assertIsolatedThroughARotation(
+                    app,
+                    () -> external.patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"metadata\": {\"annotations\": {\"" + ROTATE + "\": \"1\"}}}"));
 
             try (Jedis jedis = redis.connect()) {
                 jedis.auth(app.binding("username"), previous);
@@ -117,10 +125,13 @@ class PrefixOnlyClientsIT {
     }
 
     private void withTls(String namespace, String mode) throws IOException {
-        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, namespace, SPEC + mode + "tls: {enabled: true}\n");
+        try (ClusterUnderTest shop =
+                        new ClusterUnderTest(kubernetes, namespace, SPEC + mode + "tls: {enabled: true}\n");
                 IoredisApp app = new IoredisApp(kubernetes, namespace)) {
             shop.awaitHealthy();
-            IoredisApp.eventually(() -> assertThat(shop.condition("CertificatesValid").orElseThrow().getStatus()).isEqualTo("True"));
+            IoredisApp.eventually(() -> assertThat(
+                            shop.condition("CertificatesValid").orElseThrow().getStatus())
+                    .isEqualTo("True"));
             app.start(ClusterKind.RedisCluster);
 
             assertThat(app.binding("uri")).startsWith("rediss://");
@@ -138,7 +149,8 @@ class PrefixOnlyClientsIT {
         app.awaitReply("password", app.binding("password"));
         app.awaitReply("status", "ready");
         assertIsolated(app, "rotated");
-        assertThat(app.pod().getStatus().getContainerStatuses().get(0).getRestartCount()).isZero();
+        assertThat(app.pod().getStatus().getContainerStatuses().get(0).getRestartCount())
+                .isZero();
         // ioredis only logs a denied ready check.
         assertThat(app.log()).doesNotContain("NOPERM", "ready check");
     }

@@ -57,13 +57,17 @@ class ProtectionOrderIT {
                 metadata: {namespace: policy-first, name: shop-access}
                 spec: {podSelector: {matchLabels: {app: mine}}, policyTypes: [Ingress]}
                 """;
-        kubernetes.client().resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: policy-first}").create();
+        kubernetes
+                .client()
+                .resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: policy-first}")
+                .create();
         kubernetes.client().resource(foreign).create();
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "policy-first", SPEC)) {
             shop.awaitCondition("ConfigurationApplied", "False", "NameTaken");
             apply(shop, SPEC + MUTUAL_TLS);
             assertThat(object(shop, StatefulSet.class, "shop").get()).isNull();
-            assertThat(shop.condition("NetworkIsolated").orElseThrow().getMessage()).contains("Redis does not start");
+            assertThat(shop.condition("NetworkIsolated").orElseThrow().getMessage())
+                    .contains("Redis does not start");
 
             policy(shop).delete();
             shop.awaitHealthy();
@@ -101,7 +105,10 @@ class ProtectionOrderIT {
             apply(shop, everyNetwork + OPEN);
             await("the ranges can be removed again")
                     .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> service.get().getSpec().getLoadBalancerSourceRanges().isEmpty());
+                    .until(() -> service.get()
+                            .getSpec()
+                            .getLoadBalancerSourceRanges()
+                            .isEmpty());
 
             apply(shop, everyNetwork + "paused: true\n");
             shop.awaitCondition("NetworkIsolated", "False", "Outdated");
@@ -122,7 +129,10 @@ class ProtectionOrderIT {
             apply(shop, published + "maintenanceWindow: {start: \"0 3 1 " + otherMonth + " *\"}\n");
             await("the address is in the certificate")
                     .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> !shop.condition("ExternallyReachable").orElseThrow().getReason().matches("NoAddress|NotCertified"));
+                    .until(() -> !shop.condition("ExternallyReachable")
+                            .orElseThrow()
+                            .getReason()
+                            .matches("NoAddress|NotCertified"));
             assertThat(object(shop, Secret.class, "shop-external").get()).isNull();
             assertThat(object(shop, Deployment.class, "shop-external").get()).isNull();
             shop.awaitCondition("ExternallyReachable", "False", "TlsPending");
@@ -137,18 +147,22 @@ class ProtectionOrderIT {
     }
 
     private static void assertRequiresCertificate(ClusterUnderTest shop, Map<String, String> binding, String service) {
-        assertThat(isServed(shop, binding, service, "")).as("a client without a certificate is served").isFalse();
+        assertThat(isServed(shop, binding, service, ""))
+                .as("a client without a certificate is served")
+                .isFalse();
         await("a client with the certificate is served")
                 .atMost(ClusterUnderTest.PATIENCE)
                 .until(() -> isServed(shop, binding, service, binding.get("tls.crt") + binding.get("tls.key")));
         assertThat(isServed(shop, binding, service, "")).isFalse();
     }
 
-    private static boolean isServed(ClusterUnderTest shop, Map<String, String> binding, String service, String identity) {
+    private static boolean isServed(
+            ClusterUnderTest shop, Map<String, String> binding, String service, String identity) {
         assertThat(binding).containsEntry("tls", "true");
-        NodeSocketFactory sockets =
-                new NodeSocketFactory(() -> binding.get("ca.crt"), () -> identity, shop.binding().get("host"));
-        try (Jedis jedis = new Jedis(new HostAndPort(shop.address(service), 6379), new TlsClient(binding).by(sockets))) {
+        NodeSocketFactory sockets = new NodeSocketFactory(
+                () -> binding.get("ca.crt"), () -> identity, shop.binding().get("host"));
+        try (Jedis jedis =
+                new Jedis(new HostAndPort(shop.address(service), 6379), new TlsClient(binding).by(sockets))) {
             return jedis.ping().equals("PONG");
         } catch (JedisConnectionException e) {
             return false;
@@ -158,8 +172,10 @@ class ProtectionOrderIT {
     /** Applies the spec, and waits until the operator has reconciled it. */
     private static void apply(ClusterUnderTest shop, String spec) {
         shop.apply(spec);
-        Long generation = object(shop, RedisCluster.class, "shop").get().getMetadata().getGeneration();
-        await().atMost(ClusterUnderTest.PATIENCE).until(() -> generation.equals(shop.status().getObservedGeneration()));
+        Long generation =
+                object(shop, RedisCluster.class, "shop").get().getMetadata().getGeneration();
+        await().atMost(ClusterUnderTest.PATIENCE)
+                .until(() -> generation.equals(shop.status().getObservedGeneration()));
     }
 
     private static boolean allowsAllNamespaces(ClusterUnderTest shop) {

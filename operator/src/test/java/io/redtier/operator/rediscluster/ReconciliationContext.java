@@ -38,7 +38,8 @@ public final class ReconciliationContext {
                         case "getSecondaryResourcesAsStream" -> of((Class<?>) arguments[0], objects).stream();
                         case "managedWorkflowAndDependentResourceContext" -> workflow;
                         case "getPrimaryResource" -> cluster;
-                        case "getClient" -> client.orElseThrow(() -> new UnsupportedOperationException(method.toString()));
+                        case "getClient" ->
+                            client.orElseThrow(() -> new UnsupportedOperationException(method.toString()));
                         default -> throw new UnsupportedOperationException(method.toString());
                     };
                 });

@@ -1,21 +1,22 @@
 package io.redtier.operator.rediscluster;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.redtier.devcluster.EmbeddedCluster;
-import io.redtier.operator.EmbeddedClusterResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.common.QuarkusTestResource;
-import java.util.Random;
-import io.redtier.operator.apiclient.SchemaEdges;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.operator.EmbeddedClusterResource;
+import io.redtier.operator.apiclient.SchemaEdges;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** Whatever the API server accepts, the operator reads or reports, and other objects keep working. */
 @QuarkusTest
@@ -34,11 +35,14 @@ class UnreadableObjectsIT {
 
             shop.apply(SPEC + "resources: {limits: {memory: '1e999999999'}}\n");
             shop.awaitCondition("ConfigurationApplied", "False", "Unreadable");
-            assertThat(shop.condition("ConfigurationApplied").orElseThrow().getMessage()).contains("spec.resources.limits.memory");
+            assertThat(shop.condition("ConfigurationApplied").orElseThrow().getMessage())
+                    .contains("spec.resources.limits.memory");
 
             // The operator's caches have only a placeholder of such a large object.
             shop.apply(SPEC + "podTemplate: {spec: {unknown: " + "x".repeat(600_000) + "}}\n");
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.condition("ConfigurationApplied").orElseThrow().getMessage()).contains("unknown"));
+            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
+                            shop.condition("ConfigurationApplied").orElseThrow().getMessage())
+                    .contains("unknown"));
 
             shop.apply(SPEC);
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
@@ -66,21 +70,39 @@ class UnreadableObjectsIT {
                 String path = "/apis/redtier.io/v1alpha1/namespaces/schema-edges/" + HasMetadata.getPlural(kind);
                 for (int i = 0; i < Integer.getInteger("edges.objects", 4); i++) {
                     String name = "edge-" + pending.size();
-                    shop.client().raw(path, "POST", edges.generate(name, 1 + random.nextInt(30), random).toString());
+                    shop.client()
+                            .raw(
+                                    path,
+                                    "POST",
+                                    edges.generate(name, 1 + random.nextInt(30), random)
+                                            .toString());
                     pending.add(path + "/" + name);
                 }
             }
 
             List<String> created = List.copyOf(pending);
-            await().atMost(ClusterUnderTest.PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                for (Event event : shop.client().v1().events().inNamespace(shop.namespace()).list().getItems()) {
-                    if (event.getReason().equals("ReconcileFailed")) {
-                        pending.removeIf(path -> path.endsWith("/" + event.getInvolvedObject().getName()));
-                    }
-                }
-                pending.removeIf(path -> !Serialization.unmarshal(shop.client().raw(path), JsonNode.class).at("/status/conditions").isEmpty());
-                assertThat(pending).as("objects without a report, seed %d", SchemaEdges.SEED).isEmpty();
-            });
+            await().atMost(ClusterUnderTest.PATIENCE)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> {
+                        for (Event event : shop.client()
+                                .v1()
+                                .events()
+                                .inNamespace(shop.namespace())
+                                .list()
+                                .getItems()) {
+                            if (event.getReason().equals("ReconcileFailed")) {
+                                pending.removeIf(path -> path.endsWith(
+                                        "/" + event.getInvolvedObject().getName()));
+                            }
+                        }
+                        pending.removeIf(
+                                path -> !Serialization.unmarshal(shop.client().raw(path), JsonNode.class)
+                                        .at("/status/conditions")
+                                        .isEmpty());
+                        assertThat(pending)
+                                .as("objects without a report, seed %d", SchemaEdges.SEED)
+                                .isEmpty();
+                    });
             shop.awaitHealthy();
             created.forEach(path -> shop.client().raw(path, "DELETE", null));
         }

@@ -21,7 +21,8 @@ class FairQueueTest {
 
     @Test
     void eachTenantLeavesHalfOfTheFreeThreadsButGetsOne() {
-        assertThat(IntStream.range(0, 7).map(i -> offer(new Lane("team-" + i, FairQueue.MAIN), 100).size()))
+        assertThat(IntStream.range(0, 7).map(i -> offer(new Lane("team-" + i, FairQueue.MAIN), 100)
+                        .size()))
                 .containsExactly(16, 8, 4, 2, 1, 1, 1);
     }
 

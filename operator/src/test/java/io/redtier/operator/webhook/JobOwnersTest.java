@@ -32,7 +32,8 @@ class JobOwnersTest {
             var unusedNamespace = owners.find("caller", request("other", "job"));
             var unusedCaller = owners.find("other", request("busy", "job-49"));
 
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(started).hasValue(6 + 1 + 1));
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(started).hasValue(6 + 1 + 1));
             assertThat(owners.find("caller", request("busy", "not/a/name"))).isCompletedWithValue(JobOwner.NONE);
         } finally {
             apiServer.complete(null);

@@ -75,7 +75,8 @@ class LocalApiInjectionTest {
     void anAnnotationMakesReadinessWaitForThePolicy(String value, String path, int warnings) {
         Injection injection = inject("redtier.io/wait-for-policy: '" + value + "'", WEB);
 
-        assertThat(sidecar(injection.pod()).getReadinessProbe().getHttpGet().getPath()).isEqualTo(path);
+        assertThat(sidecar(injection.pod()).getReadinessProbe().getHttpGet().getPath())
+                .isEqualTo(path);
         assertThat(injection.warnings()).hasSize(warnings);
     }
 

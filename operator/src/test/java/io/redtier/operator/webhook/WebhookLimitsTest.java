@@ -76,7 +76,8 @@ class WebhookLimitsTest {
 
     @Test
     void pipeliningClosesTheConnection() throws IOException {
-        assertThat(ask(connect(LOCAL), REQUEST.replace(" / ", " /unanswered ") + REQUEST)).isNull();
+        assertThat(ask(connect(LOCAL), REQUEST.replace(" / ", " /unanswered ") + REQUEST))
+                .isNull();
     }
 
     @Test
@@ -101,7 +102,8 @@ class WebhookLimitsTest {
     /** Returns the status line, or null if the server closes the connection. */
     private static String ask(Socket socket, String request) throws IOException {
         socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-        BufferedReader reader = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        BufferedReader reader =
+                new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         List<String> head = reader.lines().takeWhile(line -> !line.isEmpty()).toList();
         return head.isEmpty() ? null : head.get(0);
     }

@@ -195,7 +195,8 @@ class WebhookServerMockTest {
                 stalled.add(api.sendFrom("127.0.0.9", "POST /inject HTTP/1.1\r\n"));
             }
             for (Socket socket : stalled) {
-                socket.getOutputStream().write("Host: x\r\nContent-Length: 2097152\r\n\r\n{".getBytes(StandardCharsets.UTF_8));
+                socket.getOutputStream()
+                        .write("Host: x\r\nContent-Length: 2097152\r\n\r\n{".getBytes(StandardCharsets.UTF_8));
                 new Thread(() -> replies.add(status(socket))).start();
             }
             await().atMost(PATIENCE).until(() -> !replies.isEmpty());

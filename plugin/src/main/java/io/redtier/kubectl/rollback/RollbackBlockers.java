@@ -31,7 +31,8 @@ public final class RollbackBlockers {
 
     /** Returns why an operator before 1.3.0 would revoke the credentials of a CachePolicy, with the remedy. */
     public static List<String> ofCachePolicy(JsonNode policy) {
-        return Stream.of("caches", "locks", "queues").allMatch(field -> policy.path("spec").path(field).isEmpty())
+        return Stream.of("caches", "locks", "queues")
+                        .allMatch(field -> policy.path("spec").path(field).isEmpty())
                 ? List.of("spec has only a keyPrefix, to which versions before 1.3.0 grant no access; add a cache as"
                         + " docs/upgrade.md describes")
                 : List.of();

@@ -45,7 +45,9 @@ class KeyOwnerTest {
     void aPrefixOnlyPolicyOwnsItsKeys() {
         PolicyDocument carts = document.withPrefixes(Map.of("shop/carts", new PrefixEntry("shop/shop", "carts:")));
 
-        assertThat(KeyOwner.of("carts:ann", List.of(carts))).map(KeyOwner::policy).containsExactly("shop/carts");
+        assertThat(KeyOwner.of("carts:ann", List.of(carts)))
+                .map(KeyOwner::policy)
+                .containsExactly("shop/carts");
     }
 
     private String what(String key) {

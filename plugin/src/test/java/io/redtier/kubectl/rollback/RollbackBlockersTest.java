@@ -30,8 +30,10 @@ class RollbackBlockersTest {
     void namesACachePolicyWithOnlyAPrefix() throws IOException {
         ObjectMapper json = new ObjectMapper();
 
-        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"caches\": {}}}"))).hasSize(1);
-        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"locks\": {\"a\": {}}}}"))).isEmpty();
+        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"caches\": {}}}")))
+                .hasSize(1);
+        assertThat(RollbackBlockers.ofCachePolicy(json.readTree("{\"spec\": {\"locks\": {\"a\": {}}}}")))
+                .isEmpty();
     }
 
     private static List<String> blockers(String spec) throws IOException {

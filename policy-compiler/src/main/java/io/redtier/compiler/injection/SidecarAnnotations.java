@@ -16,7 +16,8 @@ import java.util.Set;
  * @param waitForPolicy whether the sidecar is unready until it has a policy document
  * @param mistakes what is left out, and what to write instead
  */
-public record SidecarAnnotations(List<String> trustedProxies, String appProtocol, boolean waitForPolicy, List<String> mistakes) {
+public record SidecarAnnotations(
+        List<String> trustedProxies, String appProtocol, boolean waitForPolicy, List<String> mistakes) {
 
     private static final String TRUSTED_PROXIES = "redtier.io/trusted-proxies";
     static final String APP_PROTOCOL = "redtier.io/app-protocol";
@@ -41,7 +42,8 @@ public record SidecarAnnotations(List<String> trustedProxies, String appProtocol
             mistakes.add("annotation " + WAIT_FOR_POLICY + ": \"" + wait + "\" is ignored; use \"true\" or \"false\"");
         }
         mistakes.addAll(LocalApiAnnotations.of(pod).mistakes());
-        return new SidecarAnnotations(said == null ? null : proxies.networks(), protocol, wait.equals("true"), List.copyOf(mistakes));
+        return new SidecarAnnotations(
+                said == null ? null : proxies.networks(), protocol, wait.equals("true"), List.copyOf(mistakes));
     }
 
     /**

@@ -42,7 +42,8 @@ public record AllowedPrefixes(List<AllowedKeyPrefix> entries) {
 
     private List<String> forNamespace(String namespace) {
         return entries.stream()
-                .filter(entry -> entry.getNamespaces() == null || entry.getNamespaces().contains(namespace))
+                .filter(entry ->
+                        entry.getNamespaces() == null || entry.getNamespaces().contains(namespace))
                 .map(entry -> entry.getPrefix().replace(AllowedKeyPrefix.NAMESPACE, namespace))
                 .toList();
     }

@@ -22,7 +22,8 @@ public final class DocumentClaims {
     public static boolean areWellFormed(PolicyDocument document) {
         String namespace = document.workload().namespace();
         return document.clusters().keySet().stream().allMatch(name -> name.contains("/"))
-                && document.previousLocations().stream().allMatch(location -> location.cluster().contains("/"))
+                && document.previousLocations().stream()
+                        .allMatch(location -> location.cluster().contains("/"))
                 && KeyClaim.of(document).stream()
                         .allMatch(claim -> policyName(claim.policy(), namespace).isPresent()
                                 && KeyPrefixes.check(claim.prefix()).isEmpty())

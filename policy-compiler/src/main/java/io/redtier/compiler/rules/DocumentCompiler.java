@@ -58,7 +58,9 @@ public final class DocumentCompiler {
             Acceptance decided = decide(policy, claimed, inputs, held);
             acceptances.put(
                     policy.id(),
-                    decided.isAccepted() ? PolicyValidator.notRevoked(policy, exposed).orElse(decided) : decided);
+                    decided.isAccepted()
+                            ? PolicyValidator.notRevoked(policy, exposed).orElse(decided)
+                            : decided);
             claimed.add(
                     policy.id(),
                     policy.validation().errors().isEmpty()
@@ -189,8 +191,8 @@ public final class DocumentCompiler {
         part.clusters().forEach(name -> clusters.put(name, known.get(name)));
         Map<String, CacheEntry> caches = new HashMap<>(part.caches());
         caches.replaceAll((name, cache) -> OverBudget.mark(cache, isOverBudget(cache, inputs)));
-        clusters.putAll(
-                SourceMoves.aliases(new PolicyPart(caches, part.locks(), part.queues(), part.limits(), part.prefixes()), inputs));
+        clusters.putAll(SourceMoves.aliases(
+                new PolicyPart(caches, part.locks(), part.queues(), part.limits(), part.prefixes()), inputs));
         return PolicyDocument.of(inputs.workload(), clusters, caches, part.locks(), part.limits())
                 .withQueues(part.queues())
                 .withPrefixes(part.prefixes());

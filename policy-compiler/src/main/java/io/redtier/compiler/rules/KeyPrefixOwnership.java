@@ -40,7 +40,9 @@ public final class KeyPrefixOwnership {
         Resolution resolution = DocumentCompiler.compile(
                 inputs.keepingPublished(claim -> mayKeep(claim, inputs)), claims, claim -> isExposed(workload, claim));
         List<KeyClaim> postponed = resolution.decided(inputs.policies()).stream()
-                .filter(policy -> resolution.decisions().get(policy.id()).acceptance().reason() == Accepted.WAITING_FOR_REVOCATION)
+                .filter(policy ->
+                        resolution.decisions().get(policy.id()).acceptance().reason()
+                                == Accepted.WAITING_FOR_REVOCATION)
                 .flatMap(policy -> policy.keyClaims().stream())
                 .toList();
         waiting.compute(workload, (same, before) -> postponed.isEmpty() ? null : postponed);
@@ -67,7 +69,8 @@ public final class KeyPrefixOwnership {
     }
 
     private static boolean hasOtherNamespace(PrefixIndex<Workload> index, Workload workload, KeyClaim claim) {
-        return index.overlapping(claim).stream().anyMatch(other -> !other.namespace().equals(workload.namespace()));
+        return index.overlapping(claim).stream()
+                .anyMatch(other -> !other.namespace().equals(workload.namespace()));
     }
 
     private boolean holds(Workload workload, ClusterId cluster, String key) {
@@ -77,7 +80,9 @@ public final class KeyPrefixOwnership {
 
     /** Returns whether a key has a prefix that a policy of the namespace owns. */
     public synchronized boolean owns(String namespace, ClusterId cluster, String key) {
-        return holders.overlapping(KeyClaim.unowned(cluster, key.substring(0, Math.min(key.length(), LOOKUP_LENGTH)))).stream()
+        return holders
+                .overlapping(KeyClaim.unowned(cluster, key.substring(0, Math.min(key.length(), LOOKUP_LENGTH))))
+                .stream()
                 .anyMatch(workload -> workload.namespace().equals(namespace) && holds(workload, cluster, key));
     }
 

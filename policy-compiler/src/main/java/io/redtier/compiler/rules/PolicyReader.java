@@ -100,7 +100,7 @@ public final class PolicyReader {
                 RouteTargets.read(kind, content, new ArrayList<>()),
                 List.of(new ClusterUse("spec.clusterRef", cluster(id, content, content), Purpose.DEFAULT)),
                 PolicyPart.EMPTY,
-validation,
+                validation,
                 new Policy.Options(
                         content.path("reportTopKeys").asBoolean(true), null, false, PurgeRequest.NONE, "", ""));
     }
@@ -192,7 +192,8 @@ validation,
 
     private static boolean isPrefixOnly(PolicyId id, JsonNode spec) {
         return id.kind() == PolicyKind.CACHE
-                && Stream.of(Section.values()).allMatch(section -> spec.path(section.field).isEmpty());
+                && Stream.of(Section.values())
+                        .allMatch(section -> spec.path(section.field).isEmpty());
     }
 
     private static Purpose purpose(Section section, JsonNode entry) {

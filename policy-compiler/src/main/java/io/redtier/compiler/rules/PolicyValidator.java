@@ -158,7 +158,11 @@ final class PolicyValidator {
 
     private static Optional<Acceptance> prefixNotAllowed(Policy policy, WorkloadInputs inputs) {
         return policy.keyClaims().stream()
-                .map(claim -> inputs.clusters().get(claim.cluster()).access().prefixes().rejection(claim, policy.id().namespace()))
+                .map(claim -> inputs.clusters()
+                        .get(claim.cluster())
+                        .access()
+                        .prefixes()
+                        .rejection(claim, policy.id().namespace()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -213,7 +217,8 @@ final class PolicyValidator {
         return KeyPrefixes.collision(open, other)
                 .map(inputs.clusters()::get)
                 .map(cluster -> inputs.admits(cluster, other.id().namespace())
-                        && cluster.allowsPrefix(other.id().namespace(), other.options().keyPrefix()))
+                        && cluster.allowsPrefix(
+                                other.id().namespace(), other.options().keyPrefix()))
                 .orElse(false);
     }
 

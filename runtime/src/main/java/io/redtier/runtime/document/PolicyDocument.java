@@ -71,7 +71,19 @@ public record PolicyDocument(
             Map<String, LimitEntry> limits,
             GatewayEntry gateway,
             List<PreviousLocation> previousLocations) {
-        this(schemaVersion, generation, revision, workload, clusters, caches, locks, queues, limits, gateway, previousLocations, Map.of());
+        this(
+                schemaVersion,
+                generation,
+                revision,
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                previousLocations,
+                Map.of());
     }
 
     /** Creates a document without previous locations. */
@@ -175,7 +187,18 @@ public record PolicyDocument(
             return this;
         }
         PolicyDocument unnamed = new PolicyDocument(
-                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, locations, prefixes);
+                schemaVersion,
+                generation,
+                "",
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                locations,
+                prefixes);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 
@@ -185,7 +208,18 @@ public record PolicyDocument(
             return this;
         }
         PolicyDocument unnamed = new PolicyDocument(
-                schemaVersion, generation, "", workload, clusters, caches, locks, queues, limits, gateway, previousLocations, newPrefixes);
+                schemaVersion,
+                generation,
+                "",
+                workload,
+                clusters,
+                caches,
+                locks,
+                queues,
+                limits,
+                gateway,
+                previousLocations,
+                newPrefixes);
         return unnamed.withRevision(PolicyDocuments.revisionOf(unnamed));
     }
 

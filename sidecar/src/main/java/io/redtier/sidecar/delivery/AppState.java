@@ -31,7 +31,8 @@ final class AppState {
         this.exitingUntil = startingUntil;
         this.longestExit = gracePeriod.plus(MARGIN);
         // Enough for a real termination directly after a hook without consequences.
-        this.pauses = new PauseAllowance(Collections.max(List.of(longestExit.multipliedBy(2), MIN_ALLOWANCE)), startingUntil);
+        this.pauses =
+                new PauseAllowance(Collections.max(List.of(longestExit.multipliedBy(2), MIN_ALLOWANCE)), startingUntil);
     }
 
     /** Notes whether the app's port accepts connections. A port that opens belongs to a new process. */

@@ -89,7 +89,9 @@ final class QueueWorker {
         while (true) {
             // First, so that a pause from now on is not lost.
             pauses.drainPermits();
-            String blocker = app.isExiting() && app.isStopping() ? "a preStop hook has announced that the pod terminates" : blocker();
+            String blocker = app.isExiting() && app.isStopping()
+                    ? "a preStop hook has announced that the pod terminates"
+                    : blocker();
             if (blocker == null) {
                 return;
             }

@@ -1,6 +1,5 @@
 package io.redtier.operator.migration.follow;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -14,6 +13,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.admission.NamespaceLimitsCache;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.migration.Migration;
@@ -94,7 +94,9 @@ public final class FollowStep {
     /** Forgets a deleted RedisCluster, and tries once to lift a fence that its unfinished promotion may have left. */
     public void forget(RedisCluster cluster, KubernetesClient client) {
         migration.forget(cluster);
-        if (!Placeholder.is(cluster) && Following.isFollowing(cluster) && cluster.getSpec().getSource().getPromote() != null) {
+        if (!Placeholder.is(cluster)
+                && Following.isFollowing(cluster)
+                && cluster.getSpec().getSource().getPromote() != null) {
             CompletableFuture.runAsync(() -> migration
                             .abort(cluster, SourceChecks.external(cluster, client))
                             .ifPresent(fenced -> LOG.warn(fenced.message())))

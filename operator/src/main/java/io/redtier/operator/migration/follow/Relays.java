@@ -86,8 +86,10 @@ final class Relays {
     }
 
     private static boolean exists(RedisCluster cluster, Context<RedisCluster> context) {
-        return cached(Deployment.class, ClusterNames.relay(cluster), cluster, context).isPresent()
-                || cached(Secret.class, ClusterNames.relay(cluster), cluster, context).isPresent();
+        return cached(Deployment.class, ClusterNames.relay(cluster), cluster, context)
+                        .isPresent()
+                || cached(Secret.class, ClusterNames.relay(cluster), cluster, context)
+                        .isPresent();
     }
 
     /** The relay keeps its NetworkPolicy while the Redis nodes should have one. */

@@ -98,7 +98,9 @@ record InstanceReportCache(
 
     /** Does the same for a CronJob, which counts as enforced without any report unless a pod lacks its sidecar. */
     InstanceReportCache comparedWithRuns(String cronJob, String version, List<Host> pods) {
-        List<Host> relevant = pods.stream().filter(pod -> !reports.isEmpty() || pod.lacksSidecar()).toList();
+        List<Host> relevant = pods.stream()
+                .filter(pod -> !reports.isEmpty() || pod.lacksSidecar())
+                .toList();
         return with(relevant.isEmpty() ? silent.withoutReports() : silentAmong(cronJob, relevant), version);
     }
 
@@ -120,9 +122,15 @@ record InstanceReportCache(
     Instances instances() {
         return new Instances(
                 List.copyOf(reports.values()),
-                silent.awaited().stream().filter(pod -> !pod.lacksSidecar()).map(Host::name).toList(),
+                silent.awaited().stream()
+                        .filter(pod -> !pod.lacksSidecar())
+                        .map(Host::name)
+                        .toList(),
                 silent.ignored().stream().map(Host::name).toList(),
-                silent.awaited().stream().filter(Host::lacksSidecar).map(Host::name).toList());
+                silent.awaited().stream()
+                        .filter(Host::lacksSidecar)
+                        .map(Host::name)
+                        .toList());
     }
 
     /** Returns whether the status may wait for the reports of a new document. A silent pod is shown immediately. */

@@ -106,7 +106,8 @@ public class InstanceReports {
         Set<ClusterId> reachable = new TreeSet<>(clusters);
         reachable.removeAll(result.problems().keySet());
         Map<ClusterId, Map<String, String>> answers = new TreeMap<>();
-        endpoints.find(result.workload().namespace(), reachable).endpoints().forEach((cluster, endpoint) -> ask(result.workload(), cluster, endpoint)
+        endpoints.find(result.workload().namespace(), reachable).endpoints().forEach((cluster, endpoint) -> ask(
+                        result.workload(), cluster, endpoint)
                 .ifPresent(reports -> {
                     answers.put(cluster, reports);
                     zoneHints.update(document, cluster, endpoint, reports);

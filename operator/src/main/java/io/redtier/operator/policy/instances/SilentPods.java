@@ -67,14 +67,20 @@ record SilentPods(
                 .collect(Collectors.toSet());
 
         // No report replaces a missing sidecar, not even one from the library in the same pod.
-        List<Host> lacking = pods.stream().filter(pod -> pod.ready() && pod.lacksSidecar()).toList();
-        List<Host> silent = Stream.concat(lacking.stream(), silent(without(pods, lacking), reporting, customNames).stream())
+        List<Host> lacking =
+                pods.stream().filter(pod -> pod.ready() && pod.lacksSidecar()).toList();
+        List<Host> silent = Stream.concat(
+                        lacking.stream(), silent(without(pods, lacking), reporting, customNames).stream())
                 .sorted(Comparator.comparing(Host::name))
                 .toList();
         List<Host> pending = without(silent, ignored);
         boolean overdue = pending.equals(awaited) && !now.isBefore(since.plus(FIRST_REPORT));
         List<Host> remaining = pending.stream()
-                .filter(pod -> !overdue || known.contains(pod.uid()) || pod.sidecar() || pod.lacksSidecar() || pod.equals(UNNAMED))
+                .filter(pod -> !overdue
+                        || known.contains(pod.uid())
+                        || pod.sidecar()
+                        || pod.lacksSidecar()
+                        || pod.equals(UNNAMED))
                 .toList();
         return new SilentPods(
                 remaining, without(silent, remaining), nextOwners, known, pending.equals(awaited) ? since : now);

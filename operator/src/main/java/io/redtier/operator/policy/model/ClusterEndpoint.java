@@ -29,7 +29,12 @@ public record ClusterEndpoint(
 
     /** Creates an endpoint for all keys. */
     public ClusterEndpoint(
-            List<String> primaries, List<String> replicas, String user, String password, Transport transport, boolean external) {
+            List<String> primaries,
+            List<String> replicas,
+            String user,
+            String password,
+            Transport transport,
+            boolean external) {
         this(primaries, replicas, user, password, transport, external, ALL_KEYS);
     }
 

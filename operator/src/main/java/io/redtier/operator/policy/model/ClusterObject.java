@@ -44,7 +44,8 @@ public record ClusterObject(HasMetadata object) {
     /** Returns the addresses of all Redis nodes in the status, including unreachable ones. */
     public Set<String> allNodes() {
         Stream<String> addresses = object instanceof ExternalRedis external
-                ? Stream.of(NodeRole.values()).flatMap(role -> ExternalAddresses.nodes(external.getStatus(), role).stream())
+                ? Stream.of(NodeRole.values())
+                        .flatMap(role -> ExternalAddresses.nodes(external.getStatus(), role).stream())
                 : ClusterConnection.nodes(((RedisCluster) object).getStatus()).map(NodeStatus::getIp);
         return addresses.collect(Collectors.toSet());
     }

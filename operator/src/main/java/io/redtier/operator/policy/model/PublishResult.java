@@ -122,7 +122,8 @@ public record PublishResult(
      * @param ignored the ready pods that have never reported and are not awaited, sorted
      * @param withoutSidecar the ready pods that asked for a sidecar and have none, sorted
      */
-    public record Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar) {
+    public record Instances(
+            List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar) {
 
         /** Nobody has said anything: an application without Redtier, as far as is known. */
         static final Instances UNKNOWN = new Instances(List.of(), List.of());

@@ -172,7 +172,10 @@ public final class Bindings {
         public Binding(Map<String, String> before, Map<ClusterId, String> clientPrefixes) {
             this.before = before == null ? Map.of() : before;
             this.clientPrefixes = clientPrefixes;
-            this.defaultPath = clientPrefixes.keySet().stream().findFirst().map(ClusterId::bindingPath).orElse(null);
+            this.defaultPath = clientPrefixes.keySet().stream()
+                    .findFirst()
+                    .map(ClusterId::bindingPath)
+                    .orElse(null);
         }
 
         /**

@@ -98,7 +98,8 @@ public class CachePurge {
         return outcome(request, caches, empty(policy.id().namespace(), caches), last);
     }
 
-    private Outcome invalidateTags(String namespace, PurgeRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
+    private Outcome invalidateTags(
+            String namespace, PurgeRequest request, Map<String, CacheEntry> caches, EmptiedStatus last) {
         Optional<String> invalid = request.tags().stream()
                 .flatMap(tag -> TagNames.problem(tag).stream())
                 .findFirst();
@@ -184,7 +185,8 @@ public class CachePurge {
     }
 
     /** {@return why the action failed, by cache} */
-    private Map<String, String> inEach(String namespace, Map<String, CacheEntry> caches, BiConsumer<ClusterEndpoint, String> action) {
+    private Map<String, String> inEach(
+            String namespace, Map<String, CacheEntry> caches, BiConsumer<ClusterEndpoint, String> action) {
         Set<ClusterId> clusters = caches.values().stream()
                 .map(cache -> ClusterId.parse(cache.cluster()))
                 .collect(Collectors.toSet());

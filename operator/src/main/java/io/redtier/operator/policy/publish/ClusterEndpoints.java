@@ -87,7 +87,8 @@ public final class ClusterEndpoints {
 
     /** Looks up connections that reach only a workload's document, also where its namespace is no longer allowed. */
     Known findForWithdrawal(Workload workload, Set<ClusterId> clusters, PublishedState state) {
-        Known known = lookUp(clusters.stream().filter(id -> mayWithdraw(workload, id, state)).toList(), any -> true);
+        Known known = lookUp(
+                clusters.stream().filter(id -> mayWithdraw(workload, id, state)).toList(), any -> true);
         known.endpoints().replaceAll((id, endpoint) -> endpoint.limitedTo(KeySchema.policyKey(workload)::equals));
         return known;
     }
@@ -108,7 +109,8 @@ public final class ClusterEndpoints {
         Set<String> nodes = new TreeSet<>(cluster.allNodes());
         if (cluster.object() instanceof RedisCluster) {
             ObjectMeta metadata = cluster.object().getMetadata();
-            nodes.retainAll(live.addresses(new Identity(metadata.getNamespace(), metadata.getName(), metadata.getUid()), nodes));
+            nodes.retainAll(live.addresses(
+                    new Identity(metadata.getNamespace(), metadata.getName(), metadata.getUid()), nodes));
         }
         return nodes;
     }

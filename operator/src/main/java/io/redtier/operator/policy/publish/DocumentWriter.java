@@ -86,7 +86,8 @@ final class DocumentWriter {
         Set<ClusterId> named = PublishedDocuments.clusters(content);
         Map<ClusterId, SortedSet<String>> permissions = KeyPermissions.of(content);
         // One that has appeared since then may be in the document without a right to it.
-        ClusterEndpoints.Known accessible = endpoints.find(inputs.workload().namespace(), permissions.keySet(), inputs.clusters()::containsKey);
+        ClusterEndpoints.Known accessible =
+                endpoints.find(inputs.workload().namespace(), permissions.keySet(), inputs.clusters()::containsKey);
         // The Redis of a previous location has the workload's user, but not its document.
         ClusterEndpoints.Known known = accessible.onlyReaching(named);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());
@@ -195,7 +196,9 @@ final class DocumentWriter {
         Map<String, ClusterEntry> clusters = new TreeMap<>();
         PublishedDocuments.clusters(state.document()).stream()
                 .filter(id -> endpoints.mayWithdraw(workload, id, state))
-                .forEach(id -> watch.cluster(id).ifPresent(cluster -> clusters.put(id.text(), cluster.facts().entry())));
+                .forEach(id -> watch.cluster(id)
+                        .ifPresent(cluster ->
+                                clusters.put(id.text(), cluster.facts().entry())));
         PolicyDocument content = PolicyDocument.of(workload, clusters, Map.of(), Map.of(), Map.of());
         ClusterEndpoints.Known known = endpoints.findForWithdrawal(workload, state.clusters(), state);
         Map<ClusterId, String> problems = new TreeMap<>(known.problems());

@@ -87,7 +87,10 @@ final class LocationProbe {
     private Optional<List<InstanceReport>> readReports(String cluster) {
         ClusterId id = ClusterId.parse(cluster);
         try {
-            return Optional.ofNullable(endpoints.find(document.workload().namespace(), List.of(id)).endpoints().get(id))
+            return Optional.ofNullable(endpoints
+                            .find(document.workload().namespace(), List.of(id))
+                            .endpoints()
+                            .get(id))
                     .flatMap(endpoint -> documents.readHash(endpoint, KeySchema.reportsKey(document.workload())))
                     .map(all -> all.values().stream()
                             .flatMap(json -> InstanceReport.read(json).stream())

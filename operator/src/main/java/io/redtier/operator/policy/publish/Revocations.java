@@ -100,7 +100,8 @@ public final class Revocations {
         }
         UnaryOperator<PrefixGrants> due = grants -> grants.revoking(
                 prefix -> grants.isExpired(prefix, clock.instant())
-                        || (PrefixGrants.isClaimable(prefix) && watch.keyOwnership().hasNextOwner(workload, cluster.id(), prefix)),
+                        || (PrefixGrants.isClaimable(prefix)
+                                && watch.keyOwnership().hasNextOwner(workload, cluster.id(), prefix)),
                 clock.instant());
         if (!due.apply(user.grants()).equals(user.grants())) {
             publisher.reduceGrants(workload, cluster.id(), due);
@@ -141,7 +142,10 @@ public final class Revocations {
 
     /** Returns the users that have none of their revoked prefixes on a Redis node, and corrects the others. */
     private Set<GrantedUser> confirmOn(
-            String node, ClusterEndpoint endpoint, ClusterObject cluster, Map<GrantedUser, Map<String, Instant>> pending) {
+            String node,
+            ClusterEndpoint endpoint,
+            ClusterObject cluster,
+            Map<GrantedUser, Map<String, Instant>> pending) {
         ClusterId id = ClusterId.of(cluster.object());
         Set<GrantedUser> confirmed = new HashSet<>();
         if (backoff.closed(id, node).isPresent()) {
@@ -152,9 +156,13 @@ public final class Revocations {
             redis.unblockClients(
                     endpoint,
                     node,
-                    pending.keySet().stream().map(user -> cluster.userName(user.workload())).filter(permitted::containsKey).collect(Collectors.toSet()));
+                    pending.keySet().stream()
+                            .map(user -> cluster.userName(user.workload()))
+                            .filter(permitted::containsKey)
+                            .collect(Collectors.toSet()));
             pending.forEach((user, revoked) -> {
-                if (Collections.disjoint(revoked.keySet(), permitted.getOrDefault(cluster.userName(user.workload()), List.of()))) {
+                if (Collections.disjoint(
+                        revoked.keySet(), permitted.getOrDefault(cluster.userName(user.workload()), List.of()))) {
                     confirmed.add(user);
                 }
             });

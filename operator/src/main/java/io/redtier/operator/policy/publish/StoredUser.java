@@ -73,7 +73,8 @@ record StoredUser(PolicyWatch watch, Workload workload, ClusterId cluster) {
         if (user.isEmpty()) {
             keepOnly(after);
         } else if (!after.equals(before)) {
-            Secret desired = UserSecret.of(owner.object(), workload, WorkloadUser.restrictedTo(user.get(), after.permitted()));
+            Secret desired =
+                    UserSecret.of(owner.object(), workload, WorkloadUser.restrictedTo(user.get(), after.permitted()));
             secret.getMetadata().getAnnotations().forEach((name, value) -> {
                 if (name.startsWith("redtier.io/")) {
                     desired.getMetadata().getAnnotations().putIfAbsent(name, value);

@@ -47,13 +47,16 @@ public class SuspendedCaches {
             CacheEntry earlier = before.caches().get(cache.getKey());
             return earlier == null || earlier.suspended() == cache.getValue().suspended();
         });
-        Map<String, String> failed = switched.isEmpty() ? Map.of() : emptying.empty(content.workload().namespace(), switched);
+        Map<String, String> failed = switched.isEmpty()
+                ? Map.of()
+                : emptying.empty(content.workload().namespace(), switched);
         if (failed.isEmpty()) {
             return content;
         }
         Map<String, CacheEntry> caches = new TreeMap<>(content.caches());
         failed.forEach((name, problem) -> {
-            if (!caches.get(name).suspended() && hasSameClaim(caches.get(name), before.caches().get(name))) {
+            if (!caches.get(name).suspended()
+                    && hasSameClaim(caches.get(name), before.caches().get(name))) {
                 problems.put(
                         ClusterId.parse(caches.get(name).cluster()), "cache " + name + " stays suspended: " + problem);
                 caches.put(name, before.caches().get(name));
@@ -94,7 +97,8 @@ public class SuspendedCaches {
         return !concerned
                 || known
                 || !isSettled(after)
-                || emptying.empty(policy.id().namespace(), CachePurge.inForce(policy, targets)).isEmpty();
+                || emptying.empty(policy.id().namespace(), CachePurge.inForce(policy, targets))
+                        .isEmpty();
     }
 
     private static boolean isSuspended(PolicyStatus status) {

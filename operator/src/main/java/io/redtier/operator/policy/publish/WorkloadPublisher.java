@@ -206,8 +206,11 @@ public class WorkloadPublisher {
                 reduceGrants(workload, id, grants -> grants.revoking(lost, clock.instant()));
             }
             Predicate<KeyClaim> kept = claim -> !claim.cluster().equals(id) || !lost.test(claim.prefix());
-            if (!watch.isHidden(workload.namespace()) && !watch.keyOwnership().grantedTo(workload).stream().allMatch(kept)) {
-                watch.inForce(workload, Optional.ofNullable(state.document()).map(document -> DocumentClaims.retain(document, kept)));
+            if (!watch.isHidden(workload.namespace())
+                    && !watch.keyOwnership().grantedTo(workload).stream().allMatch(kept)) {
+                watch.inForce(
+                        workload,
+                        Optional.ofNullable(state.document()).map(document -> DocumentClaims.retain(document, kept)));
             }
         }
     }

@@ -148,17 +148,20 @@ public final class WorkloadUsers {
                     .isPresent();
             try {
                 if (admitted) {
-                Set<String> moved = before == null || now == null ? Set.of() : moved(before, id, now);
-                leave(id, new UserRemoval(clock.instant(), generation, moved), policies);
-            } else {
-                remove(id);
-            }
+                    Set<String> moved = before == null || now == null ? Set.of() : moved(before, id, now);
+                    leave(id, new UserRemoval(clock.instant(), generation, moved), policies);
+                } else {
+                    remove(id);
+                }
             } catch (KubernetesClientException e) {
                 // Any namespace can create a Secret that names this workload, and must not block its publication.
-                if (!ServerRefusal.is(e) || (before != null && KeyPermissions.of(before).containsKey(id))) {
+                if (!ServerRefusal.is(e)
+                        || (before != null && KeyPermissions.of(before).containsKey(id))) {
                     throw e;
                 }
-                LOG.warnf("Cannot release the Redis user of %s on %s: %s", PublishedNames.text(workload), id.described(), e.getMessage());
+                LOG.warnf(
+                        "Cannot release the Redis user of %s on %s: %s",
+                        PublishedNames.text(workload), id.described(), e.getMessage());
             }
         });
     }
@@ -198,7 +201,10 @@ public final class WorkloadUsers {
         Optional<AclUser> user = secret.flatMap(UserSecret::read);
         Optional<ClusterObject> cluster = watch.cluster(id);
         if (user.isPresent() && cluster.isPresent()) {
-            stored(id).write(UserSecret.of(cluster.get().object(), workload, user.get(), removal), stored(id).grants());
+            stored(id)
+                    .write(
+                            UserSecret.of(cluster.get().object(), workload, user.get(), removal),
+                            stored(id).grants());
         } else {
             remove(id);
         }
@@ -250,7 +256,9 @@ public final class WorkloadUsers {
                         document.caches().values().stream().map(cache -> entry.apply(cache.policy(), cache.cluster())),
                         document.locks().values().stream().map(lock -> entry.apply(lock.policy(), lock.cluster())),
                         document.queues().values().stream().map(queue -> entry.apply(queue.policy(), queue.cluster())),
-                        document.prefixes().entrySet().stream().map(prefix -> entry.apply(prefix.getKey(), prefix.getValue().cluster())))
+                        document.prefixes().entrySet().stream()
+                                .map(prefix -> entry.apply(
+                                        prefix.getKey(), prefix.getValue().cluster())))
                 .flatMap(entries -> entries);
     }
 }

@@ -54,7 +54,8 @@ record KnownGateways(Map<String, List<NetworkPolicyPeer>> policies) {
     }
 
     boolean includes(List<Policy> others) {
-        return others.stream().allMatch(policy -> policies.containsKey(policy.id().name()));
+        return others.stream()
+                .allMatch(policy -> policies.containsKey(policy.id().name()));
     }
 
     ObjectMeta addTo(ObjectMeta metadata) {

@@ -42,8 +42,6 @@ import redis.clients.jedis.params.SetParams;
 @ApplicationScoped
 public class RedisDocuments {
 
-    
-
     private static final Logger LOG = Logger.getLogger(RedisDocuments.class);
     // Whoever else may write there must not be able to fill the operator's memory.
     private static final String MOST_OF_A_TEXT = Integer.toString(2 << 20);
@@ -127,7 +125,8 @@ public class RedisDocuments {
     /** @param room for how many bytes there is room, if that is less */
     public Optional<Map<String, String>> readHash(ClusterEndpoint endpoint, String key, long room) {
         long most = Math.min(room, MOST_OF_A_HASH);
-        Object answer = connections.at(endpoint, List.of(key), redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
+        Object answer = connections.at(
+                endpoint, List.of(key), redis -> redis.eval(READ_HASH, List.of(key), List.of(Long.toString(most))));
         if (!(answer instanceof List<?> parts)) {
             LOG.warnf("Ignoring %s on %s: it is larger than %d bytes or is not a hash", key, endpoint.host(), most);
             return Optional.empty();
@@ -197,7 +196,9 @@ public class RedisDocuments {
         }
         try (Jedis redis = connections.open(endpoint, address)) {
             if (InfoReply.parse(redis.info("server")).version().startsWith("7.0.")) {
-                BLOCKED_CLIENT.matcher(redis.clientList()).results()
+                BLOCKED_CLIENT
+                        .matcher(redis.clientList())
+                        .results()
                         .filter(client -> users.contains(client.group(2)))
                         .forEach(client -> redis.clientUnblock(Long.parseLong(client.group(1))));
             }
@@ -245,7 +246,8 @@ public class RedisDocuments {
         TagCalls.Call log = TagCalls.invalidate(caches, hashes);
         connections.at(endpoint, log.keys(), redis -> redis.eval(TAG_LOG, log.keys(), log.arguments()));
         TagCalls.generations(caches)
-                .forEach(call -> connections.at(endpoint, call.keys(), redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
+                .forEach(call -> connections.at(
+                        endpoint, call.keys(), redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
     }
 
     /** Runs scripts in order, on one connection for as long as their keys are on one Redis node. Returns their replies. */

@@ -49,7 +49,8 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
                     + " (fix any cause in the NotIntercepted condition, then recreate the pod)");
         }
         int reporting = instances.reports().size();
-        return new EnforcementProgress(reporting - lagging.size(), reporting + silent.size() + withoutSidecar.size(), List.copyOf(words));
+        return new EnforcementProgress(
+                reporting - lagging.size(), reporting + silent.size() + withoutSidecar.size(), List.copyOf(words));
     }
 
     static List<String> firstOf(List<String> all) {

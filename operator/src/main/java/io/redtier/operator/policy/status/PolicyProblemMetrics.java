@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.status;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -13,6 +12,7 @@ import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.watch.PolicyIndexer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -55,7 +55,8 @@ public class PolicyProblemMetrics {
         for (Condition problem : problems(object)) {
             meters.add(Gauge.builder(NAME, () -> 1)
                     .description("1 for each policy that is not in effect or that requests bypass")
-                    .tags(policy.and("rediscluster", Placeholder.is(object) ? "" : clusters(PolicyIndexer.read(object))))
+                    .tags(policy.and(
+                            "rediscluster", Placeholder.is(object) ? "" : clusters(PolicyIndexer.read(object))))
                     .tags("type", problem.getType(), "reason", problem.getReason())
                     .register(registry));
         }

@@ -21,7 +21,8 @@ public final class PrefixOnlyStatus {
         return policy.id().kind() == PolicyKind.CACHE
                 && !results.isEmpty()
                 && results.stream().allMatch(result -> result.document()
-                        .filter(document -> document.prefixes().containsKey(policy.id().source()))
+                        .filter(document ->
+                                document.prefixes().containsKey(policy.id().source()))
                         .isPresent());
     }
 
@@ -37,7 +38,9 @@ public final class PrefixOnlyStatus {
     /** Returns a warning if the Redis of a prefix-only policy cannot restrict workloads to their prefixes. */
     public static Optional<String> warning(Policy policy, ClusterConnection redis) {
         // Whether an ExternalRedis has users is unknown until the operator has reached it.
-        return policy.part().prefixes().isEmpty() || redis.passwordSecret() != null || redis.primaries().isEmpty()
+        return policy.part().prefixes().isEmpty()
+                        || redis.passwordSecret() != null
+                        || redis.primaries().isEmpty()
                 ? Optional.empty()
                 : Optional.of("spec.keyPrefix: " + redis.id().described()
                         + " has no user per workload, so clients can access all keys; change its spec.auth, or use"

@@ -203,7 +203,9 @@ public class UsageMonitor {
                 KeyOwners owners =
                         PolicyOwners.on(redis.id(), redis.policies(), granted.getOrDefault(redis.id(), Set.of()));
                 // In a worker, because finding the endpoint may call the API server.
-progress.round = CompletableFuture.supplyAsync(() -> endpoints.findForOwner(redis.id()), workers.of(redis.id().namespace()))
+                progress.round = CompletableFuture.supplyAsync(
+                                () -> endpoints.findForOwner(redis.id()),
+                                workers.of(redis.id().namespace()))
                         .thenCompose(known -> sample(redis, known, progress.sampler, owners));
             }
         }
@@ -225,7 +227,8 @@ progress.round = CompletableFuture.supplyAsync(() -> endpoints.findForOwner(redi
                             SampledRedis.primaries(endpoint),
                             owners,
                             redis.keysPerSecond(),
-                            (endpoint.external() ? externalWorkers : workers).of(redis.id().namespace()))
+                            (endpoint.external() ? externalWorkers : workers)
+                                    .of(redis.id().namespace()))
                     .thenApply(usage -> complete ? usage : usage.asIncomplete());
         }
 

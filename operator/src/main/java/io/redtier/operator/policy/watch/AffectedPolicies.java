@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterFacts;
@@ -13,6 +12,7 @@ import io.redtier.compiler.rules.PolicyIndex;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.ClusterKind;
 import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PublishedObjects;
@@ -46,7 +46,10 @@ final class AffectedPolicies {
     }
 
     void clusterChanged(HasMetadata before, HasMetadata after) {
-        if (before == null || after == null || Placeholder.is(before) || !asSeen(before).equals(asSeen(after))) {
+        if (before == null
+                || after == null
+                || Placeholder.is(before)
+                || !asSeen(before).equals(asSeen(after))) {
             tell(ClusterId.of(before == null ? after : before));
         }
     }

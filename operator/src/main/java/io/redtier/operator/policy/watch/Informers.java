@@ -1,15 +1,14 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.operator.apiclient.BoundedStore;
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import io.redtier.operator.apiclient.BoundedStore;
+import io.redtier.operator.apiclient.Placeholder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,7 @@ final class Informers {
     private final List<SharedIndexInformer<?>> all = new ArrayList<>();
 
     Informers(KubernetesClient client, Duration startTimeout) {
-this.client = client;
+        this.client = client;
         this.startTimeout = startTimeout;
     }
 
@@ -45,13 +44,15 @@ this.client = client;
      *     may be a {@link Placeholder}, except for the result of an update.
      */
     <T extends HasMetadata> SharedIndexInformer<T> add(Informable<T> objects, BiConsumer<T, T> changed) {
-        return register(BoundedStore.informer(objects, client.getKubernetesSerialization(), Informers::withoutManagedFields), changed);
+        return register(
+                BoundedStore.informer(objects, client.getKubernetesSerialization(), Informers::withoutManagedFields),
+                changed);
     }
 
     /** As {@link #add(Informable, BiConsumer)}, one informer for each of {@code places}. */
     <T extends HasMetadata> WatchedObjects<T> add(List<? extends Informable<T>> places, BiConsumer<T, T> changed) {
-        return new WatchedObjects<>(client, 
-                places.stream().map(objects -> add(objects, changed)).toList());
+        return new WatchedObjects<>(
+                client, places.stream().map(objects -> add(objects, changed)).toList());
     }
 
     /** As {@link #add}, but keeps nothing of the objects besides their names; for kinds with many large objects. */
@@ -71,15 +72,18 @@ this.client = client;
             KubernetesClient client,
             BiConsumer<T, T> changed,
             String... fields) {
-        return new WatchedObjects<>(client, places.stream()
-                .map(objects -> register(reduced(objects, type, client, fields), changed))
-                .toList());
+        return new WatchedObjects<>(
+                client,
+                places.stream()
+                        .map(objects -> register(reduced(objects, type, client, fields), changed))
+                        .toList());
     }
 
     private static <T extends HasMetadata> SharedIndexInformer<T> reduced(
             Informable<T> objects, Class<T> type, KubernetesClient client, String... fields) {
         return BoundedStore.informer(objects, client.getKubernetesSerialization(), object -> {
-            var reduction = new ReducedStateItemStore<>(ReducedStateItemStore.NAME_KEY_STATE, type, client.getKubernetesSerialization(), fields);
+            var reduction = new ReducedStateItemStore<>(
+                    ReducedStateItemStore.NAME_KEY_STATE, type, client.getKubernetesSerialization(), fields);
             reduction.put(reduction.getKey(object), object);
             T reduced = reduction.get(reduction.getKey(object));
             reduced.getMetadata().setUid(object.getMetadata().getUid());
@@ -192,7 +196,8 @@ this.client = client;
 
         /** To be called before they are started. An indexer may read only metadata. */
         void addIndexers(Map<String, Function<T, List<String>>> indexers) {
-            indexers.forEach((name, indexer) -> informers.forEach(informer -> informer.addIndexers(Map.of(name, object -> keys(indexer, object)))));
+            indexers.forEach((name, indexer) ->
+                    informers.forEach(informer -> informer.addIndexers(Map.of(name, object -> keys(indexer, object)))));
         }
 
         /** An exception would stop the informer for all namespaces. */
@@ -200,7 +205,9 @@ this.client = client;
             try {
                 return indexer.apply(object);
             } catch (RuntimeException e) {
-                LOG.warnf("Ignoring %s %s, whose metadata is invalid: %s", object.getKind(), Cache.metaNamespaceKeyFunc(object), e);
+                LOG.warnf(
+                        "Ignoring %s %s, whose metadata is invalid: %s",
+                        object.getKind(), Cache.metaNamespaceKeyFunc(object), e);
                 return List.of();
             }
         }

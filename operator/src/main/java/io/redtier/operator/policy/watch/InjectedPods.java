@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
@@ -8,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.injection.SidecarBypassCheck;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.operator.webhook.SidecarEviction;
 import io.redtier.runtime.document.Workload;
@@ -55,9 +55,8 @@ public final class InjectedPods {
                 "spec.containers",
                 "spec.initContainers",
                 "status.phase");
-        pods.addIndexers(Map.of(
-                BY_WORKLOAD, pod -> InjectedPod.workloadOf(pod).map(InjectedPods::key).stream()
-                        .toList()));
+        pods.addIndexers(Map.of(BY_WORKLOAD, pod -> InjectedPod.workloadOf(pod).map(InjectedPods::key).stream()
+                .toList()));
         services = informers.addFields(
                 scope.all(client.services()),
                 Service.class,
@@ -82,7 +81,10 @@ public final class InjectedPods {
                 : SidecarBypassCheck.of(
                         workload,
                         injected,
-                        Placeholder.resolveAll(services.storedByIndex(Cache.NAMESPACE_INDEX, workload.namespace()).toList(), client));
+                        Placeholder.resolveAll(
+                                services.storedByIndex(Cache.NAMESPACE_INDEX, workload.namespace())
+                                        .toList(),
+                                client));
     }
 
     /**
@@ -92,7 +94,8 @@ public final class InjectedPods {
      */
     public Set<Workload> toEvict(boolean byDefault) {
         // The pods of a workload with policies are resolved in each reconciliation.
-        return pods.all().filter(pod -> !Placeholder.is(pod))
+        return pods.all()
+                .filter(pod -> !Placeholder.is(pod))
                 .filter(pod -> SidecarEviction.isWanted(pod, byDefault))
                 .flatMap(pod -> InjectedPod.of(pod).stream())
                 .map(InjectedPod::workload)
@@ -101,7 +104,11 @@ public final class InjectedPods {
 
     private void podChanged(Pod before, Pod after) {
         if (Placeholder.is(before) || Placeholder.is(after)) {
-            Stream.of(before, after).filter(Objects::nonNull).flatMap(pod -> InjectedPod.workloadOf(pod).stream()).distinct().forEach(concerned);
+            Stream.of(before, after)
+                    .filter(Objects::nonNull)
+                    .flatMap(pod -> InjectedPod.workloadOf(pod).stream())
+                    .distinct()
+                    .forEach(concerned);
             return;
         }
         Optional<InjectedPod> was = read(before);
@@ -128,7 +135,9 @@ public final class InjectedPods {
         pods.storedByIndex(Cache.NAMESPACE_INDEX, any.getMetadata().getNamespace())
                 .filter(pod -> Stream.of(before, after)
                         .filter(Objects::nonNull)
-                        .anyMatch(service -> Placeholder.is(service) || SidecarBypassCheck.selects(service, pod.getMetadata().getLabels())))
+                        .anyMatch(service -> Placeholder.is(service)
+                                || SidecarBypassCheck.selects(
+                                        service, pod.getMetadata().getLabels())))
                 .flatMap(pod -> InjectedPod.workloadOf(pod).stream())
                 .distinct()
                 .forEach(concerned);

@@ -1,24 +1,24 @@
 package io.redtier.operator.policy.watch;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Map;
-import io.redtier.compiler.rules.PolicyKind;
-import io.redtier.operator.apiclient.UnreadableFields;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redtier.compiler.jwt.ResolvedJwt;
 import io.redtier.compiler.rules.NamespaceQuota;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyIndex;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.apiclient.UnreadableFields;
 import io.redtier.runtime.document.Workload;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -62,9 +62,10 @@ public final class PolicyIndexer {
     Set<PolicyId> update(PolicyId id) {
         synchronized (book) {
             HasMetadata now = objects.apply(id);
-            moved.addAll(now == null
-                    ? quota.remove(id)
-                    : quota.put(id, PolicyReader.created(now.getMetadata()), PolicyReader.size(spec(now))));
+            moved.addAll(
+                    now == null
+                            ? quota.remove(id)
+                            : quota.put(id, PolicyReader.created(now.getMetadata()), PolicyReader.size(spec(now))));
             Set<PolicyId> concerned = new LinkedHashSet<>(enter(id, now));
             // If reading one fails, they stay for the next update.
             moved.forEach(other -> concerned.addAll(enter(other, objects.apply(other))));
@@ -76,7 +77,9 @@ public final class PolicyIndexer {
     /** Returns whether a policy referenced the Secret when it was indexed. */
     boolean usesSecret(PolicyId id, Secret secret) {
         return id.namespace().equals(secret.getMetadata().getNamespace())
-                && usedSecrets.getOrDefault(id, Set.of()).contains(secret.getMetadata().getName());
+                && usedSecrets
+                        .getOrDefault(id, Set.of())
+                        .contains(secret.getMetadata().getName());
     }
 
     private Set<PolicyId> enter(PolicyId id, HasMetadata now) {
@@ -101,17 +104,22 @@ public final class PolicyIndexer {
         } catch (KubernetesClientException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            return PolicyReader.unreadable(id.kind(), object.getMetadata(), spec(object), "spec: the operator cannot read it (" + e + "); revert the last change");
+            return PolicyReader.unreadable(
+                    id.kind(),
+                    object.getMetadata(),
+                    spec(object),
+                    "spec: the operator cannot read it (" + e + "); revert the last change");
         }
     }
 
     private Policy resolve(PolicyId id, HasMetadata object) {
         if (object instanceof RateLimitPolicy policy) {
-            ResolvedJwt jwt = ResolvedJwt.of(
-                    policy, name -> {
-usedSecrets.computeIfAbsent(id, any -> ConcurrentHashMap.newKeySet()).add(name);
-return secrets.apply(id.namespace(), name);
-});
+            ResolvedJwt jwt = ResolvedJwt.of(policy, name -> {
+                usedSecrets
+                        .computeIfAbsent(id, any -> ConcurrentHashMap.newKeySet())
+                        .add(name);
+                return secrets.apply(id.namespace(), name);
+            });
             return PolicyReader.read(policy, jwt.json(), jwt.errors());
         }
         return read(object);

@@ -102,13 +102,14 @@ public final class PublishedDocuments {
         TenantAccess access = new TenantAccess(watch, workload.namespace());
         Set<ClusterId> unproven = clusters(document);
         unproven.removeIf(id -> access.allows(id)
-                || (watch.cluster(id).isPresent() && userSecret(workload, id, watch).isPresent()));
+                || (watch.cluster(id).isPresent()
+                        && userSecret(workload, id, watch).isPresent()));
         return new Recalled(
                 document,
                 unproven,
                 KeyClaim.of(document).stream()
-                        .filter(claim -> access.mayClaim(claim.cluster(), claim.prefix())
-                                || isPermitted(workload, claim, watch))
+                        .filter(claim ->
+                                access.mayClaim(claim.cluster(), claim.prefix()) || isPermitted(workload, claim, watch))
                         .filter(claim -> !unproven.contains(claim.cluster()))
                         .collect(Collectors.toSet()));
     }

@@ -38,8 +38,12 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
         return all(workload).stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         || !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
-                .map(pod ->
-                        new Host(hostName(pod), pod.getMetadata().getUid(), isReady(pod), InjectedPod.hasSidecar(pod), lacksSidecar(pod)))
+                .map(pod -> new Host(
+                        hostName(pod),
+                        pod.getMetadata().getUid(),
+                        isReady(pod),
+                        InjectedPod.hasSidecar(pod),
+                        lacksSidecar(pod)))
                 .toList();
     }
 
@@ -74,7 +78,8 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
                 .list()
                 .getItems()
                 .stream()
-                .filter(pod -> InjectedPod.workloadOf(pod).equals(Optional.of(workload)) || missedWebhook(pod, workload))
+                .filter(pod ->
+                        InjectedPod.workloadOf(pod).equals(Optional.of(workload)) || missedWebhook(pod, workload))
                 .toList();
     }
 

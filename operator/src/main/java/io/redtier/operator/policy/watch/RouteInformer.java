@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -13,6 +12,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.redtier.compiler.routes.NamespaceRoutes.Unavailable;
 import io.redtier.crds.policy.RouteKind;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
@@ -56,7 +56,7 @@ final class RouteInformer {
                 .withNamespaced(true)
                 .build());
         this.client = client;
-this.kind = kind;
+        this.kind = kind;
         this.objects = namespace.isEmpty() ? all.inAnyNamespace() : all.inNamespace(namespace);
         this.settings = settings;
         this.changed = changed;
@@ -78,14 +78,17 @@ this.kind = kind;
         checkIfDue();
         return informer == null
                 ? new Listing(List.of(), Optional.of(unavailable))
-                : new Listing(Placeholder.resolveAll(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace), client), Optional.empty());
+                : new Listing(
+                        Placeholder.resolveAll(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace), client),
+                        Optional.empty());
     }
 
     /** Returns an object; empty if it does not exist or the kind is not watched. */
     synchronized Optional<GenericKubernetesResource> get(String namespace, String name) {
         checkIfDue();
         return Optional.ofNullable(informer)
-                .map(running -> running.getStore().getByKey(Cache.namespaceKeyFunc(namespace, name))).map(stored -> Placeholder.resolve(stored, client));
+                .map(running -> running.getStore().getByKey(Cache.namespaceKeyFunc(namespace, name)))
+                .map(stored -> Placeholder.resolve(stored, client));
     }
 
     private void checkIfDue() {

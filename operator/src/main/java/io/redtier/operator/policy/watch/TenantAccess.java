@@ -22,14 +22,18 @@ public record TenantAccess(PolicyWatch watch, String namespace) {
     }
 
     private boolean allows(ClusterFacts cluster) {
-        return cluster.access().admits(cluster.id().namespace(), namespace,
-                cluster.access().selector() == null ? Map.of() : watch.namespaceLabels(namespace));
+        return cluster.access()
+                .admits(
+                        cluster.id().namespace(),
+                        namespace,
+                        cluster.access().selector() == null ? Map.of() : watch.namespaceLabels(namespace));
     }
 
     /** Returns whether the Redis is known to deny the namespace. Every namespace that the operator can read has a label. */
     public boolean isDeniedBy(ClusterFacts cluster) {
         return !watch.isHidden(namespace)
-                && (cluster.access().selector() == null || !watch.namespaceLabels(namespace).isEmpty())
+                && (cluster.access().selector() == null
+                        || !watch.namespaceLabels(namespace).isEmpty())
                 && !allows(cluster);
     }
 
@@ -46,6 +50,8 @@ public record TenantAccess(PolicyWatch watch, String namespace) {
         Matcher ofWorkload = WORKLOAD_KEY.matcher(key);
         boolean namedAfterNamespace = key.startsWith("rl:" + namespace + ":")
                 || (ofWorkload.lookingAt() && ofWorkload.group(1).equals(namespace));
-        return namedAfterNamespace ? allows(id) : mayClaim(id, key) && watch.keyOwnership().owns(namespace, id, key);
+        return namedAfterNamespace
+                ? allows(id)
+                : mayClaim(id, key) && watch.keyOwnership().owns(namespace, id, key);
     }
 }

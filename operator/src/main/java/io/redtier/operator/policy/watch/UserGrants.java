@@ -41,16 +41,17 @@ public final class UserGrants {
 
     /** Reads the current version of a Secret that was written, changed or deleted. */
     public void changed(Secret secret) {
-        SecretName name = new SecretName(secret.getMetadata().getNamespace(), secret.getMetadata().getName());
-// Other Secrets are not read, because the cache may have only their metadata.
-if (UserSecret.clusterOf(secret).isPresent() || isKnown(name)) {
-update(name).forEach(onRevoked);
-}
-}
+        SecretName name = new SecretName(
+                secret.getMetadata().getNamespace(), secret.getMetadata().getName());
+        // Other Secrets are not read, because the cache may have only their metadata.
+        if (UserSecret.clusterOf(secret).isPresent() || isKnown(name)) {
+            update(name).forEach(onRevoked);
+        }
+    }
 
-private synchronized boolean isKnown(SecretName name) {
-return users.containsKey(name);
-}
+    private synchronized boolean isKnown(SecretName name) {
+        return users.containsKey(name);
+    }
 
     /** Reads all Secrets after a start, including those that an earlier watch knew. */
     void fill(Stream<Secret> all) {
@@ -62,10 +63,14 @@ return users.containsKey(name);
 
     /** Returns the keys that the user can no longer access. */
     private synchronized List<KeyClaim> update(SecretName name) {
-        GrantedUser after = Optional.ofNullable(secrets.get(name.namespace(), name.name())).flatMap(UserGrants::read).orElse(null);
+        GrantedUser after = Optional.ofNullable(secrets.get(name.namespace(), name.name()))
+                .flatMap(UserGrants::read)
+                .orElse(null);
         GrantedUser before = after == null ? users.remove(name) : users.put(name, after);
         if (after != null) {
-            after.grants().accessible().forEach(prefix -> ownership.permitted(after.workload(), after.cluster(), prefix));
+            after.grants()
+                    .accessible()
+                    .forEach(prefix -> ownership.permitted(after.workload(), after.cluster(), prefix));
         }
         if (before == null) {
             return List.of();
@@ -75,13 +80,16 @@ return users.containsKey(name);
             revoked.removeAll(after.grants().accessible());
         }
         revoked.forEach(prefix -> ownership.revoked(before.workload(), before.cluster(), prefix));
-        return revoked.stream().map(prefix -> KeyClaim.unowned(before.cluster(), prefix)).toList();
+        return revoked.stream()
+                .map(prefix -> KeyClaim.unowned(before.cluster(), prefix))
+                .toList();
     }
 
     /** A Secret counts only for a Redis in its own namespace. */
     private static Optional<GrantedUser> read(Secret secret) {
         return UserSecret.workloadOf(secret).flatMap(workload -> UserSecret.clusterOf(secret)
-                .filter(cluster -> UserSecret.name(cluster, workload).equals(secret.getMetadata().getName()))
+                .filter(cluster -> UserSecret.name(cluster, workload)
+                        .equals(secret.getMetadata().getName()))
                 .map(cluster -> new GrantedUser(
                         workload,
                         new ClusterId(secret.getMetadata().getNamespace(), cluster),

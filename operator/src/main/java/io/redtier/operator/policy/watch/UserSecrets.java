@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.watch;
 
-import java.util.Objects;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
@@ -13,6 +12,7 @@ import io.redtier.runtime.document.Workload;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -70,9 +70,14 @@ public final class UserSecrets {
      */
     Map<Workload, Set<KeyClaim>> claims(Predicate<Workload> selected) {
         Map<Workload, Set<KeyClaim>> claims = new HashMap<>();
-        secrets.all().filter(secret -> UserSecret.workloadOf(secret).filter(selected).isPresent()).map(secrets::resolve).filter(Objects::nonNull).filter(secret -> UserSecret.leave(secret).isEmpty()).forEach(secret -> UserSecret.workloadOf(
-                        secret).ifPresent(workload ->
-                        claims.computeIfAbsent(workload, any -> new HashSet<>()).addAll(claims(secret, workload))));
+        secrets.all()
+                .filter(secret -> UserSecret.workloadOf(secret).filter(selected).isPresent())
+                .map(secrets::resolve)
+                .filter(Objects::nonNull)
+                .filter(secret -> UserSecret.leave(secret).isEmpty())
+                .forEach(secret -> UserSecret.workloadOf(secret)
+                        .ifPresent(workload -> claims.computeIfAbsent(workload, any -> new HashSet<>())
+                                .addAll(claims(secret, workload))));
         return claims;
     }
 

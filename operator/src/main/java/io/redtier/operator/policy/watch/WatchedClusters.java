@@ -1,6 +1,5 @@
 package io.redtier.operator.policy.watch;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,6 +8,7 @@ import io.redtier.crds.ClusterKind;
 import io.redtier.crds.UseConsent;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.externalredis.ExternalAccess;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
@@ -69,7 +69,11 @@ final class WatchedClusters {
     Secret allowedSecret(String namespace, String name) {
         Secret secret = allowedSecrets.get(namespace, name);
         // A Secret that is read on demand may have lost the label just now.
-        return secret != null && UseConsent.ALLOWED.equals(secret.getMetadata().getLabels().get(UseConsent.LABEL)) ? secret : null;
+        return secret != null
+                        && UseConsent.ALLOWED.equals(
+                                secret.getMetadata().getLabels().get(UseConsent.LABEL))
+                ? secret
+                : null;
     }
 
     /** How an ExternalRedis is logged in to. */
@@ -85,8 +89,10 @@ final class WatchedClusters {
                 .filter(external -> external.getMetadata()
                         .getNamespace()
                         .equals(secret.getMetadata().getNamespace()))
-                .filter(external -> Placeholder.is(external) || ExternalAccess.secrets(external.getSpec())
-                        .anyMatch(name -> name.equals(secret.getMetadata().getName())))
+                .filter(external -> Placeholder.is(external)
+                        || ExternalAccess.secrets(external.getSpec())
+                                .anyMatch(
+                                        name -> name.equals(secret.getMetadata().getName())))
                 .forEach(external -> affected.tell(ClusterId.of(external)));
     }
 }

@@ -1,15 +1,11 @@
 package io.redtier.operator.policy.watch;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.redtier.operator.apiclient.Placeholder;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.util.concurrent.TimeUnit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.redtier.compiler.jwt.ResolvedJwt;
 import io.redtier.compiler.rules.NamespaceQuota;
 import io.redtier.compiler.rules.PolicyId;
@@ -17,11 +13,15 @@ import io.redtier.compiler.rules.PolicyIndex;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
@@ -115,7 +115,9 @@ final class WatchedPolicies {
     void keysChanged(Secret secret) {
         limitPolicies
                 .all()
-                .filter(policy -> Placeholder.is(policy) ? indexer.usesSecret(id(PolicyKind.RATE_LIMIT, policy), secret) : ResolvedJwt.references(policy, secret))
+                .filter(policy -> Placeholder.is(policy)
+                        ? indexer.usesSecret(id(PolicyKind.RATE_LIMIT, policy), secret)
+                        : ResolvedJwt.references(policy, secret))
                 .forEach(policy -> index(id(PolicyKind.RATE_LIMIT, policy)));
     }
 

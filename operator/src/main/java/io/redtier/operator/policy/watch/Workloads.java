@@ -57,7 +57,7 @@ final class Workloads {
     /** Whether a workload exists. */
     boolean exists(Workload workload) {
         WatchedObjects<? extends HasMetadata> known = byKind.get(workload.kind());
-return known != null && known.stored(workload.namespace(), workload.name()) != null;
+        return known != null && known.stored(workload.namespace(), workload.name()) != null;
     }
 
     /** Returns the resource version of the object that counts its ready pods; empty if that object is not watched. */

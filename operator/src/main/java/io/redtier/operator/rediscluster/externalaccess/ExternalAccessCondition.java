@@ -72,7 +72,10 @@ public final class ExternalAccessCondition implements ConditionSource {
                     "external access starts when spec.tls is in effect, because Redis still accepts "
                             + gap.get().accepted() + "; see the condition ConfigurationApplied"));
         }
-        boolean ready = proxy.map(Deployment::getStatus).map(DeploymentStatus::getReadyReplicas).orElse(0) > 0;
+        boolean ready = proxy.map(Deployment::getStatus)
+                        .map(DeploymentStatus::getReadyReplicas)
+                        .orElse(0)
+                > 0;
         Optional<String> rejection =
                 proxy.flatMap(FailedCreates::of).map(why -> why + ". Change spec.externalAccess.resources or the rule");
         if (rejection.isPresent()) {
@@ -104,9 +107,11 @@ public final class ExternalAccessCondition implements ConditionSource {
                             + " until spec.tls is in effect; see the condition ConfigurationApplied");
         }
         if (!tls.enabled()) {
-            return ExternallyReachable.REACHABLE.with(where + "; passwords are sent unencrypted, so set tls: {enabled: true}");
+            return ExternallyReachable.REACHABLE.with(
+                    where + "; passwords are sent unencrypted, so set tls: {enabled: true}");
         }
-        boolean wasPending = ClusterSpec.conditions(cluster).stream().anyMatch(ExternallyReachable.TLS_PENDING::matches);
+        boolean wasPending =
+                ClusterSpec.conditions(cluster).stream().anyMatch(ExternallyReachable.TLS_PENDING::matches);
         return wasPending && tls.replacing()
                 ? ExternallyReachable.TLS_PENDING.with(
                         true, where + ", but gateway pods with the previous TLS settings are still being replaced")

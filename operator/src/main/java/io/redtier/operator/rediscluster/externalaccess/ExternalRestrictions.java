@@ -72,6 +72,10 @@ public final class ExternalRestrictions {
         if (!ranges.isEmpty()) {
             part.withNewSpec().withLoadBalancerSourceRanges(ranges).endSpec();
         }
-        context.getClient().resource(part.build()).fieldManager(MANAGER).forceConflicts().serverSideApply();
+        context.getClient()
+                .resource(part.build())
+                .fieldManager(MANAGER)
+                .forceConflicts()
+                .serverSideApply();
     }
 }

@@ -23,7 +23,8 @@ record ProxyTls(boolean enabled, boolean requiresCertificate, boolean onlyTls13,
     static ProxyTls of(Deployment proxy) {
         JsonNode settings = proxy.getSpec().getTemplate().getSpec().getContainers().stream()
                 .flatMap(container -> container.getEnv().stream())
-                .filter(variable -> variable.getName().startsWith(ExternalGateway.VARIABLE) && variable.getValue() != null)
+                .filter(variable ->
+                        variable.getName().startsWith(ExternalGateway.VARIABLE) && variable.getValue() != null)
                 .map(variable -> parse(variable.getValue()))
                 .filter(JsonNode::isObject)
                 .findFirst()
@@ -33,7 +34,9 @@ record ProxyTls(boolean enabled, boolean requiresCertificate, boolean onlyTls13,
                 settings.has("certificate"),
                 settings.path("clients").asText().equals("yes"),
                 settings.has("protocols"),
-                !Objects.equals(status.getObservedGeneration(), proxy.getMetadata().getGeneration())
+                !Objects.equals(
+                                status.getObservedGeneration(),
+                                proxy.getMetadata().getGeneration())
                         || !Objects.equals(status.getUpdatedReplicas(), status.getReplicas()));
     }
 

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
 /**
@@ -61,7 +60,13 @@ public class ReferencedSecrets {
                                 && Objects.equals(last.generation(), generation)
                                 && last.since().plus(every).isAfter(now)
                         ? last
-                        : new Readings(generation, now, Caffeine.newBuilder().softValues().<String, Secret>build().asMap()));
+                        : new Readings(
+                                generation,
+                                now,
+                                Caffeine.newBuilder()
+                                        .softValues()
+                                        .<String, Secret>build()
+                                        .asMap()));
         return readings.byName()
                 .computeIfAbsent(name, any -> reader.apply(cluster.getMetadata().getNamespace(), any));
     }

@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.observation;
 
-import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
-import io.redtier.operator.apiclient.UnreadableFields;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.apiclient.UnreadableFields;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
@@ -29,8 +29,10 @@ final class SpecValidation {
     Optional<BlockingError> error(
             RedisCluster cluster, Optional<BlockingError> certificate, Context<RedisCluster> context) {
         // This also finds the password, which the observation needs.
-Optional<BlockingError> inSpec = BlockingErrors.inSpec(cluster, secrets, context);
-return UnreadableFields.problem(cluster).map(problem -> new BlockingError(ConfigurationApplied.UNREADABLE, problem)).or(() -> inSpec)
+        Optional<BlockingError> inSpec = BlockingErrors.inSpec(cluster, secrets, context);
+        return UnreadableFields.problem(cluster)
+                .map(problem -> new BlockingError(ConfigurationApplied.UNREADABLE, problem))
+                .or(() -> inSpec)
                 .or(() -> certificate)
                 .or(() -> podTemplates.error(cluster, context.getClient()));
     }

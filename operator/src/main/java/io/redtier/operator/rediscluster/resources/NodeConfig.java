@@ -88,15 +88,14 @@ public final class NodeConfig {
             DefaultDirectives defaults,
             Set<String> learned) {
         Optional<ConfigMap> map = map(cluster, context);
-        boolean withoutNotice = Certificates.files(context).flatMap(TlsFiles::client).isPresent()
-                && (map.isEmpty() || Preconditions.isNew(cluster, context));
+        boolean withoutNotice =
+                Certificates.files(context).flatMap(TlsFiles::client).isPresent()
+                        && (map.isEmpty() || Preconditions.isNew(cluster, context));
         return change(
                 cluster,
                 map,
                 tls,
-                withoutNotice
-                        ? clientAuthentication(cluster)
-                        : Certificates.clientAuthentication(context),
+                withoutNotice ? clientAuthentication(cluster) : Certificates.clientAuthentication(context),
                 TlsPods.sentinels(context),
                 defaults,
                 learned);

@@ -1,13 +1,12 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.apiclient.ResolvingEventSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

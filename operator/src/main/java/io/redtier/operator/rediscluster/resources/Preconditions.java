@@ -114,7 +114,11 @@ public final class Preconditions {
                     && ExternalHost.of(cluster, context).isPresent()
                     && Passwords.of(cluster, context).isPresent()
                     && (isPublished(cluster, context)
-                            || TlsGap.of(cluster, DesiredState.of(cluster, context).config().live())
+                            || TlsGap.of(
+                                            cluster,
+                                            DesiredState.of(cluster, context)
+                                                    .config()
+                                                    .live())
                                     .isEmpty());
         }
 

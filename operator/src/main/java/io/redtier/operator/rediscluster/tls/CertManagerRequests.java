@@ -23,7 +23,8 @@ final class CertManagerRequests {
     private final Slot<GenericKubernetesResource> requested;
 
     CertManagerRequests(ClusterMemory memory, OperatorConfig config) {
-        this.allowed = new AllowedIssuers(config.rediscluster().allowedClusterIssuers().orElse(List.of()));
+        this.allowed =
+                new AllowedIssuers(config.rediscluster().allowedClusterIssuers().orElse(List.of()));
         this.requested = memory.slot();
     }
 

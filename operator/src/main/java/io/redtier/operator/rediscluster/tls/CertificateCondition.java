@@ -42,18 +42,23 @@ public final class CertificateCondition {
         }
         return outdated.isEmpty()
                 ? CertificatesValid.VALID.with("the certificate is valid until " + end + previousCa(files, distrusting))
-                : CertificatesValid.RENEWING.with("a renewed certificate is being distributed to "
-                        + String.join(", ", outdated) + "; pods receive it within two minutes" + previousCa(files, distrusting));
+                : CertificatesValid.RENEWING.with(
+                        "a renewed certificate is being distributed to " + String.join(", ", outdated)
+                                + "; pods receive it within two minutes" + previousCa(files, distrusting));
     }
 
     private static String previousCa(TlsFiles files, List<String> distrusting) {
         if (files.keepsPreviousCa()) {
             return "; the previous CA is still trusted, at least until "
                     + files.trustChangedAt()
-                            .map(at -> at.plus(TrustChange.OVERLAP).truncatedTo(ChronoUnit.SECONDS).toString())
+                            .map(at -> at.plus(TrustChange.OVERLAP)
+                                    .truncatedTo(ChronoUnit.SECONDS)
+                                    .toString())
                             .orElse("all pods present this certificate");
         }
-        return distrusting.isEmpty() ? "" : "; the previous CA may still be trusted by " + String.join(", ", distrusting);
+        return distrusting.isEmpty()
+                ? ""
+                : "; the previous CA may still be trusted by " + String.join(", ", distrusting);
     }
 
     private static String remedy(TlsSpec tls) {

@@ -137,10 +137,7 @@ public class Certificates {
         return requests.apply(
                 cluster,
                 CertificateNames.requested(
-                        names(cluster, addresses(cluster, context)),
-                        ExternalHost.of(cluster, context),
-                        domain,
-                        issued),
+                        names(cluster, addresses(cluster, context)), ExternalHost.of(cluster, context), domain, issued),
                 context.getClient());
     }
 

@@ -33,7 +33,8 @@ public enum TlsGap {
     }
 
     /** Returns the most serious gap of a server with these settings; empty if it has none. */
-    public static Optional<TlsGap> of(RedisCluster cluster, boolean tls, boolean requiresCertificate, boolean onlyTls13) {
+    public static Optional<TlsGap> of(
+            RedisCluster cluster, boolean tls, boolean requiresCertificate, boolean onlyTls13) {
         if (!ClusterSpec.wantsTls(cluster)) {
             return Optional.empty();
         }
@@ -43,6 +44,8 @@ public enum TlsGap {
         if (!requiresCertificate && ClusterSpec.clientCertificates(cluster) == ClientCertificates.Required) {
             return Optional.of(NO_CLIENT_CERTIFICATE);
         }
-        return !onlyTls13 && TlsPolicy.of(cluster.getSpec().getTls()).onlyTls13() ? Optional.of(TLS_1_2) : Optional.empty();
+        return !onlyTls13 && TlsPolicy.of(cluster.getSpec().getTls()).onlyTls13()
+                ? Optional.of(TLS_1_2)
+                : Optional.empty();
     }
 }

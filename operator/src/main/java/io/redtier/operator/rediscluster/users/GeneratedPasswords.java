@@ -77,7 +77,12 @@ final class GeneratedPasswords {
      * @param blocked whether new passwords cannot be stored; previous passwords still expire
      * @return what people are told; empty when it was not due
      */
-    Optional<String> rotate(RedisCluster cluster, String defaultPassword, boolean blocked, Instant time, Context<RedisCluster> context) {
+    Optional<String> rotate(
+            RedisCluster cluster,
+            String defaultPassword,
+            boolean blocked,
+            Instant time,
+            Context<RedisCluster> context) {
         Instant now = time.truncatedTo(ChronoUnit.SECONDS);
         Optional<RotationSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getAuth().getRotation());
@@ -105,6 +110,7 @@ final class GeneratedPasswords {
             Passwords.replace(cluster, RandomPassword.next(), context);
         }
         return Optional.of(
-                "all generated passwords were rotated; the previous passwords work for new connections until " + now.plus(overlap));
+                "all generated passwords were rotated; the previous passwords work for new connections until "
+                        + now.plus(overlap));
     }
 }

@@ -49,7 +49,11 @@ final class OldConnections {
      * @return the message for an Event, if all pods are done
      */
     Optional<String> close(
-            PasswordRotation rotation, UserPlan plan, ClusterPods pods, List<Result> applied, Disconnector disconnector) {
+            PasswordRotation rotation,
+            UserPlan plan,
+            ClusterPods pods,
+            List<Result> applied,
+            Disconnector disconnector) {
         if (!rotatedAt.equals(rotation.at())) {
             rotatedAt = rotation.at();
             closed.clear();
@@ -61,7 +65,8 @@ final class OldConnections {
         Map<PodRef, List<String>> due = new HashMap<>();
         for (PodRef pod : all) {
             applied.stream()
-                    .filter(result -> result.pod().equals(pod.name()) && result.failure().isEmpty())
+                    .filter(result ->
+                            result.pod().equals(pod.name()) && result.failure().isEmpty())
                     .map(result -> remaining(plan, pods, pod)
                             .filter(user -> !result.refused().containsKey(user))
                             .toList())
@@ -69,7 +74,9 @@ final class OldConnections {
                     .forEach(users -> due.put(pod, users));
         }
         disconnector.disconnect(due, pods.sentinels(), (pod, user) -> closed.add(new Closed(pod.uid(), user)));
-        complete = !all.isEmpty() && all.stream().allMatch(pod -> remaining(plan, pods, pod).findAny().isEmpty());
+        complete = !all.isEmpty()
+                && all.stream()
+                        .allMatch(pod -> remaining(plan, pods, pod).findAny().isEmpty());
         if (!complete) {
             return Optional.empty();
         }
@@ -81,7 +88,8 @@ final class OldConnections {
     private Stream<String> remaining(UserPlan plan, ClusterPods pods, PodRef pod) {
         UserPlan.Users users = pods.sentinels().contains(pod) ? plan.onSentinels() : plan.onDataNodes(Set.of());
         List<String> custom = plan.given().users().stream().map(AclUser::name).toList();
-        return Stream.concat(Stream.of(users.administrator()), users.users().stream().map(AclUser::name))
+        return Stream.concat(
+                        Stream.of(users.administrator()), users.users().stream().map(AclUser::name))
                 .filter(user -> !custom.contains(user) && !closed.contains(new Closed(pod.uid(), user)));
     }
 }

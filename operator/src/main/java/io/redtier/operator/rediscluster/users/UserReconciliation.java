@@ -148,7 +148,8 @@ public class UserReconciliation {
         UserPlan plan = new UserPlan(
                 state.passwords.internal(),
                 given,
-                Stream.concat(Stream.of(client), WorkloadSecrets.users(cluster, state.passwords.rotation(), context)).toList(),
+                Stream.concat(Stream.of(client), WorkloadSecrets.users(cluster, state.passwords.rotation(), context))
+                        .toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
                 state.passwords.rotation().previous(),
                 restrictedHash(cluster, client, before, context),

@@ -47,7 +47,9 @@ class RelayIsolationMockTest {
             List.of());
 
     private final Relays relays = new Relays(
-            new ClusterMemory(), Settings.with(Map.of()).injection(), new NamespaceLimitsCache(client, Clock.systemUTC()));
+            new ClusterMemory(),
+            Settings.with(Map.of()).injection(),
+            new NamespaceLimitsCache(client, Clock.systemUTC()));
 
     private static ApiServer server;
     private static KubernetesClient client;
@@ -59,7 +61,8 @@ class RelayIsolationMockTest {
     static void start(@TempDir Path directory) throws IOException {
         server = ApiServer.start(ApiServerConfig.in(directory));
         client = server.client();
-        client.resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml"))).create();
+        client.resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml")))
+                .create();
     }
 
     @AfterAll
@@ -70,7 +73,8 @@ class RelayIsolationMockTest {
     @BeforeEach
     void createRedisCluster() {
         String namespace = "shop-" + namespaces++;
-        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}").create();
+        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}")
+                .create();
         RedisCluster wanted = Specs.standalone();
         wanted.getMetadata().setNamespace(namespace);
         wanted.getMetadata().setUid(null);
@@ -105,7 +109,9 @@ class RelayIsolationMockTest {
 
         relays.restrict(cluster, 1, seeing(relay(Deployment.class), nodesAllowing("second")));
 
-        assertThat(Serialization.asJson(relay(NetworkPolicy.class).getSpec())).contains("second").doesNotContain("first");
+        assertThat(Serialization.asJson(relay(NetworkPolicy.class).getSpec()))
+                .contains("second")
+                .doesNotContain("first");
     }
 
     private NetworkPolicy nodesAllowing(String namespace) {
@@ -119,6 +125,9 @@ class RelayIsolationMockTest {
     }
 
     private <T extends HasMetadata> T relay(Class<T> kind) {
-        return client.resources(kind).inNamespace(cluster.getMetadata().getNamespace()).withName("shop-relay").get();
+        return client.resources(kind)
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withName("shop-relay")
+                .get();
     }
 }

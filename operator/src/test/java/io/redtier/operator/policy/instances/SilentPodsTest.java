@@ -14,7 +14,9 @@ class SilentPodsTest {
     private SilentPods state = SilentPods.NONE;
 
     private static List<Host> ready(String... names) {
-        return Stream.of(names).map(name -> new Host(name, name, true, false, false)).toList();
+        return Stream.of(names)
+                .map(name -> new Host(name, name, true, false, false))
+                .toList();
     }
 
     private List<String> awaitedAt(int second, List<Host> pods, String... reporting) {
@@ -29,7 +31,9 @@ class SilentPodsTest {
     @Test
     void aPodThatIsNotReadyIsNotAwaitedAndReportsForNoOther() {
         List<Host> pods = List.of(
-                new Host("a", "a", false, false, false), new Host("b", "b", true, false, false), new Host("c", "c", false, true, false));
+                new Host("a", "a", false, false, false),
+                new Host("b", "b", true, false, false),
+                new Host("c", "c", false, true, false));
 
         assertThat(awaitedAt(0, pods, "a")).containsExactly("b");
     }
@@ -90,7 +94,9 @@ class SilentPodsTest {
     @Test
     void aPodThatHasReportedOrHasASidecarIsAwaitedWithoutALimit() {
         List<Host> pods = List.of(
-                new Host("a", "a", true, false, false), new Host("b", "b", true, false, false), new Host("c", "c", true, true, false));
+                new Host("a", "a", true, false, false),
+                new Host("b", "b", true, false, false),
+                new Host("c", "c", true, true, false));
         awaitedAt(0, pods, "a", "b");
         state = state.withoutReports();
         awaitedAt(60, pods, "a");
@@ -113,7 +119,9 @@ class SilentPodsTest {
     @Test
     void aReadyPodThatLacksItsSidecarIsAwaitedWhateverIsReported() {
         List<Host> pods = List.of(
-                new Host("a", "a", true, true, false), new Host("b", "b", true, false, true), new Host("c", "c", false, false, true));
+                new Host("a", "a", true, true, false),
+                new Host("b", "b", true, false, true),
+                new Host("c", "c", false, false, true));
         awaitedAt(0, pods, "a");
 
         assertThat(awaitedAt(3600, pods, "a")).containsExactly("b");

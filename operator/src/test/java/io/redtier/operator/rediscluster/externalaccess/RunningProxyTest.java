@@ -51,14 +51,17 @@ class RunningProxyTest {
         assertThat(report(proxy(Optional.empty(), 2))).contains("True TlsPending", "unencrypted");
         assertThat(report(proxy(Optional.of("optional"), 2))).contains("True TlsPending", "without a certificate");
         assertThat(report(proxy(Optional.of("yes"), 1))).contains("True TlsPending", "being replaced");
-        assertThat(report(proxy(Optional.of("yes"), 2))).isEqualTo("True Reachable reachable at redis.example.com:6379");
+        assertThat(report(proxy(Optional.of("yes"), 2)))
+                .isEqualTo("True Reachable reachable at redis.example.com:6379");
     }
 
     @Test
     void onlyANewProxyWaitsForTls() {
         assertThat(isWanted()).isFalse();
         assertThat(isWanted(proxy(Optional.empty(), 2))).isTrue();
-        assertThat(isWanted(secret("shop-external"))).as("the Deployment was deleted").isTrue();
+        assertThat(isWanted(secret("shop-external")))
+                .as("the Deployment was deleted")
+                .isTrue();
     }
 
     private boolean isWanted(HasMetadata... existing) {
@@ -80,7 +83,13 @@ class RunningProxyTest {
 
     private Deployment proxy(Optional<String> tls, int updated) {
         Deployment proxy = ExternalGateway.desired(
-                cluster, Settings.with(Map.of()).injection(), "redis.example.com", Map.of(), 3, tls, TlsPolicy.read(Map.of()));
+                cluster,
+                Settings.with(Map.of()).injection(),
+                "redis.example.com",
+                Map.of(),
+                3,
+                tls,
+                TlsPolicy.read(Map.of()));
         proxy.addOwnerReference(cluster);
         proxy.setStatus(Serialization.unmarshal(
                 "replicas: 2\nreadyReplicas: 2\nupdatedReplicas: " + updated, DeploymentStatus.class));

@@ -36,7 +36,8 @@ class FirstClientCertificatesTest {
         StatefulSet set = RedisStatefulSet.desired(cluster, "redis", 3, config);
         set.getMetadata().setOwnerReferences(List.of(OwnerReferences.to(cluster)));
 
-        assertThat(directiveAfterRequiring(set, ConfigurationMap.desired(cluster, 3, config))).isEqualTo("optional");
+        assertThat(directiveAfterRequiring(set, ConfigurationMap.desired(cluster, 3, config)))
+                .isEqualTo("optional");
     }
 
     private String directiveAfterRequiring(HasMetadata... objects) {
@@ -47,7 +48,8 @@ class FirstClientCertificatesTest {
                 .withMapping(OperatorConfig.class)
                 .build()
                 .getConfigMapping(OperatorConfig.class);
-        assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), config).prepare(cluster, false, context))
+        assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), config)
+                        .prepare(cluster, false, context))
                 .isEmpty();
         return NodeConfig.change(cluster, context, true, DefaultDirectives.initial(cluster), Set.of())
                 .wanted()

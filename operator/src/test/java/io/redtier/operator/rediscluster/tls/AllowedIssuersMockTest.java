@@ -46,7 +46,8 @@ class AllowedIssuersMockTest {
     static void start(@TempDir Path directory) throws IOException {
         server = ApiServer.start(ApiServerConfig.in(directory));
         client = server.client();
-        client.resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml"))).create();
+        client.resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml")))
+                .create();
         client.resource(CertManager.DEFINITION).create();
     }
 
@@ -58,7 +59,8 @@ class AllowedIssuersMockTest {
     @BeforeEach
     void createRedisCluster() {
         String namespace = "shop-" + namespaces++;
-        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}").create();
+        client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + namespace + "}")
+                .create();
         RedisCluster wanted = Specs.standalone();
         wanted.getMetadata().setNamespace(namespace);
         wanted.getMetadata().setUid(null);
@@ -92,12 +94,16 @@ class AllowedIssuersMockTest {
         assertThat(request("company", COMPANY, "shop.example")).isEmpty();
 
         assertThat(request("other", COMPANY, "shop.example", "192.0.2.1")).isEmpty();
-        assertThat(request("other", COMPANY + ", commonName: bank", "shop.example")).isPresent();
-        assertThat(request("other", COMPANY.replace("company", "third"), "shop.example")).isPresent();
+        assertThat(request("other", COMPANY + ", commonName: bank", "shop.example"))
+                .isPresent();
+        assertThat(request("other", COMPANY.replace("company", "third"), "shop.example"))
+                .isPresent();
         cluster.getSpec().getExternalAccess().setHost("bank.example");
         assertThat(request("other", COMPANY, "bank.example")).isPresent();
 
-        assertThat(certificate().<Object>get("spec").toString()).contains("192.0.2.1").doesNotContain("bank", "third");
+        assertThat(certificate().<Object>get("spec").toString())
+                .contains("192.0.2.1")
+                .doesNotContain("bank", "third");
     }
 
     private Optional<String> request(String allowed, String certManager, String... names) {

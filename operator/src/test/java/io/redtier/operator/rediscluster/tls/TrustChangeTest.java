@@ -124,6 +124,7 @@ class TrustChangeTest {
     }
 
     private static String message(TlsFiles files, String... distrusting) {
-        return CertificateCondition.of(Specs.encrypted(), files, List.of(), List.of(distrusting), START).message();
+        return CertificateCondition.of(Specs.encrypted(), files, List.of(), List.of(distrusting), START)
+                .message();
     }
 }

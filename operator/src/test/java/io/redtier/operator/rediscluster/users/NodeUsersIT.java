@@ -94,7 +94,11 @@ class NodeUsersIT {
     void oldConnectionsAreClosedOnceOnEachPodThatHasDroppedThePreviousPassword() {
         UserPlan plan = plan(LocalPods.PASSWORD, REPORTS);
         apply(new UserPlan(
-                plan.internal(), plan.given(), plan.workloads(), plan.defaultHash(), Map.of(ClientUser.NAME, AclUser.hash("leaked"))));
+                plan.internal(),
+                plan.given(),
+                plan.workloads(),
+                plan.defaultHash(),
+                Map.of(ClientUser.NAME, AclUser.hash("leaked"))));
         PasswordRotation rotation = new PasswordRotation(Optional.of(Instant.EPOCH), "", Map.of());
         ClusterPods all = new ClusterPods(pods.refs(false), 1, pods.refs(true), Set.of());
         OldConnections old = new OldConnections();
@@ -105,21 +109,26 @@ class NodeUsersIT {
                 Jedis custom = as("reports", "r", 6379, REDIS)) {
             administrator.replicaofNoOne();
             List<Result> results = apply(plan);
-            assertThat(onRedis.ping()).as("the end of the overlap closes nothing").isEqualTo("PONG");
+            assertThat(onRedis.ping())
+                    .as("the end of the overlap closes nothing")
+                    .isEqualTo("PONG");
 
             Result silent = new Result(SENTINEL, List.of(), Map.of(), Optional.of("timeout"));
-            assertThat(old.close(rotation, plan, all, List.of(results.get(0), silent), disconnector)).isEmpty();
+            assertThat(old.close(rotation, plan, all, List.of(results.get(0), silent), disconnector))
+                    .isEmpty();
             assertThatThrownBy(onRedis::ping).isInstanceOf(JedisConnectionException.class);
             assertThatThrownBy(administrator::ping).isInstanceOf(JedisConnectionException.class);
             assertThat(onSentinel.ping()).isEqualTo("PONG");
 
             try (Jedis again = as(ClientUser.NAME, UserPlans.CLIENT_PASSWORD, 6379, REDIS)) {
-                assertThat(old.close(rotation, plan, all, results, disconnector)).isPresent();
+                assertThat(old.close(rotation, plan, all, results, disconnector))
+                        .isPresent();
                 assertThatThrownBy(onSentinel::ping).isInstanceOf(JedisConnectionException.class);
                 assertThat(List.of(again.ping(), custom.ping())).containsOnly("PONG");
             }
             assertThat(old.areClosedAfter(rotation)).isTrue();
-            assertThat(old.areClosedAfter(new PasswordRotation(Optional.of(Instant.MAX), "", Map.of()))).isFalse();
+            assertThat(old.areClosedAfter(new PasswordRotation(Optional.of(Instant.MAX), "", Map.of())))
+                    .isFalse();
         }
     }
 

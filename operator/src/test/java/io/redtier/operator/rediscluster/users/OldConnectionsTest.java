@@ -26,7 +26,11 @@ class OldConnectionsTest {
 
         cluster.getSpec().getAuth().getRotation().setCloseConnections(true);
 
-        assertThat(List.of(PasswordRotation.none(""), overlapping, over, PasswordRotation.parse(over.withConnectionsClosed().text())))
+        assertThat(List.of(
+                        PasswordRotation.none(""),
+                        overlapping,
+                        over,
+                        PasswordRotation.parse(over.withConnectionsClosed().text())))
                 .filteredOn(rotation -> OldConnections.areDue(cluster, rotation))
                 .containsExactly(over);
     }

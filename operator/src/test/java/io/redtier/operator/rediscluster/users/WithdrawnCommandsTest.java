@@ -20,7 +20,8 @@ class WithdrawnCommandsTest {
     @Test
     void theStartFileOfAnEarlierVersionLosesUncheckedCommandsBeforeAnyNodeAnswers() {
         AclUser workload = AclUser.withPassword("redtier-app.shop.deployment.catalog", "app", List.of("~a:*", "+get"));
-        String before = workload.allowing(List.of("json.get", "json.mget", "cms.merge")).line() + "\n";
+        String before =
+                workload.allowing(List.of("json.get", "json.mget", "cms.merge")).line() + "\n";
         UserPlan plain = UserPlans.plan("secret");
 
         // The second user has changed, so the file keeps its earlier line.
@@ -28,7 +29,8 @@ class WithdrawnCommandsTest {
             UserPlan plan = new UserPlan(plain.internal(), plain.given(), List.of(user), "", Map.of());
             Set<String> commands = StartCommands.of(List.of(), new AclCache(), before);
 
-            assertThat(StartFiles.of(null, plan, commands, before, line -> false).dataNodes())
+            assertThat(StartFiles.of(null, plan, commands, before, line -> false)
+                            .dataNodes())
                     .contains("+json.get")
                     .doesNotContain("json.mget", "cms.merge");
         }
@@ -36,7 +38,8 @@ class WithdrawnCommandsTest {
 
     @Test
     void theDenialOfDumpsStaysInTheStartFileAfterAnOperatorRestart() {
-        String line = ClientUser.on(Set.of("bf.loadchunk"), ClientUser.withPassword("app"), false).line();
+        String line = ClientUser.on(Set.of("bf.loadchunk"), ClientUser.withPassword("app"), false)
+                .line();
 
         assertThat(line).endsWith(" -bf.loadchunk");
         assertThat(StartCommands.of(List.of(), new AclCache(), line)).containsExactly("bf.loadchunk");
@@ -54,7 +57,9 @@ class WithdrawnCommandsTest {
         DumpCommands upgraded = new DumpCommands();
         upgraded.read(secret(false));
         upgraded.read(null);
-        assertThat(upgraded.areAllowed(auth)).as("also after the Secret was deleted").isTrue();
+        assertThat(upgraded.areAllowed(auth))
+                .as("also after the Secret was deleted")
+                .isTrue();
 
         auth.setAllowRestore(true);
         assertThat(created.areAllowed(auth)).isTrue();
@@ -66,6 +71,12 @@ class WithdrawnCommandsTest {
         return UsersSecret.desired(
                 Specs.sentinel(),
                 new UserReconciliation.Files(
-                        UserPlans.plan("secret").internal(), "", "", "app", Optional.empty(), PasswordRotation.none(""), deniesDumps));
+                        UserPlans.plan("secret").internal(),
+                        "",
+                        "",
+                        "app",
+                        Optional.empty(),
+                        PasswordRotation.none(""),
+                        deniesDumps));
     }
 }
