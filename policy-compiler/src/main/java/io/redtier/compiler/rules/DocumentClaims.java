@@ -4,6 +4,7 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PrefixEntry;
 import io.redtier.runtime.document.QueueEntry;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,8 +51,11 @@ public final class DocumentClaims {
         locks.values().removeIf(lock -> !kept.test(KeyClaim.of(lock.policy(), lock.cluster(), lock.keyPrefix())));
         Map<String, QueueEntry> queues = new HashMap<>(document.queues());
         queues.values().removeIf(queue -> !kept.test(KeyClaim.of(queue.policy(), queue.cluster(), queue.keyPrefix())));
+        Map<String, PrefixEntry> prefixes = new HashMap<>(document.prefixes());
+        prefixes.entrySet().removeIf(entry -> !kept.test(KeyClaim.of(entry.getKey(), entry.getValue().cluster(), entry.getValue().keyPrefix())));
         return PolicyDocument.of(document.workload(), document.clusters(), caches, locks, document.limits())
                 .withQueues(queues)
+                .withPrefixes(prefixes)
                 .withGateway(document.gateway())
                 .withPreviousLocations(document.previousLocations().stream()
                         .filter(location -> kept.test(KeyClaim.ofLocation(location)))
