@@ -49,6 +49,28 @@ spec:
               access:
                 default: {}
                 properties:
+                  allowedKeyPrefixes:
+                    items:
+                      properties:
+                        namespaces:
+                          items:
+                            type: string
+                          maxItems: 256
+                          minItems: 1
+                          type: array
+                        prefix:
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'prefix must end with '':'' and contain only
+                              letters, digits, . _ - / : and at most one "{namespace}:";
+                              use for example "orders:" or "{namespace}:"'
+                            rule: self.matches('^([A-Za-z0-9._:/-]*[{]namespace[}]:([A-Za-z0-9._:/-]*:)?|[A-Za-z0-9._:/-]+:)$')
+                      required:
+                      - prefix
+                      type: object
+                    maxItems: 256
+                    type: array
                   allowedNamespaces:
                     default: {}
                     properties:
@@ -338,6 +360,10 @@ spec:
                 x-kubernetes-list-type: map
               observedGeneration:
                 type: integer
+              passwordRotatedAt:
+                type: string
+              passwordRotationRequest:
+                type: string
               server:
                 type: string
               sharded:
@@ -452,6 +478,38 @@ spec:
                 description: 'Which namespaces can reference this ExternalRedis in
                   policies. Default: only the namespace of the ExternalRedis.'
                 properties:
+                  allowedKeyPrefixes:
+                    description: 'Key prefixes that the CachePolicies of other namespaces
+                      may claim. A policy that matches no entry is rejected and loses
+                      its access, also if it was accepted before. An empty list allows
+                      only RateLimitPolicies. Default: any prefix that no other policy
+                      uses.'
+                    items:
+                      properties:
+                        namespaces:
+                          description: 'Names of the namespaces that may claim the
+                            prefix. Default: all allowed namespaces.'
+                          items:
+                            type: string
+                          maxItems: 256
+                          minItems: 1
+                          type: array
+                        prefix:
+                          description: The required start of a policy's keyPrefix,
+                            ending with a colon, such as "orders:". In "{namespace}:",
+                            the placeholder stands for the namespace of the policy.
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'prefix must end with '':'' and contain only
+                              letters, digits, . _ - / : and at most one "{namespace}:";
+                              use for example "orders:" or "{namespace}:"'
+                            rule: self.matches('^([A-Za-z0-9._:/-]*[{]namespace[}]:([A-Za-z0-9._:/-]*:)?|[A-Za-z0-9._:/-]+:)$')
+                      required:
+                      - prefix
+                      type: object
+                    maxItems: 256
+                    type: array
                   allowedNamespaces:
                     default: {}
                     description: 'Namespaces whose CachePolicies and RateLimitPolicies
@@ -850,6 +908,15 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              passwordRotatedAt:
+                description: Time of the last rotation of the passwords of workloads,
+                  such as 2026-12-21T10:00:00Z. The previous passwords stay valid
+                  for one hour.
+                type: string
+              passwordRotationRequest:
+                description: The value of the annotation redtier.io/rotate-passwords
+                  that caused the last rotation.
+                type: string
               server:
                 description: The server product and version, such as Redis 8.8.3 or
                   Valkey 9.1.2.

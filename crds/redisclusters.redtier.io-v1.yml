@@ -63,6 +63,28 @@ spec:
               access:
                 default: {}
                 properties:
+                  allowedKeyPrefixes:
+                    items:
+                      properties:
+                        namespaces:
+                          items:
+                            type: string
+                          maxItems: 256
+                          minItems: 1
+                          type: array
+                        prefix:
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'prefix must end with '':'' and contain only
+                              letters, digits, . _ - / : and at most one "{namespace}:";
+                              use for example "orders:" or "{namespace}:"'
+                            rule: self.matches('^([A-Za-z0-9._:/-]*[{]namespace[}]:([A-Za-z0-9._:/-]*:)?|[A-Za-z0-9._:/-]+:)$')
+                      required:
+                      - prefix
+                      type: object
+                    maxItems: 256
+                    type: array
                   allowedNamespaces:
                     default: {}
                     properties:
@@ -144,6 +166,8 @@ spec:
                     type: object
                   rotation:
                     properties:
+                      closeConnections:
+                        type: boolean
                       every:
                         maxLength: 28
                         pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
@@ -329,6 +353,7 @@ spec:
                     minimum: 3.0
                     type: integer
                   opsPerSecondPerNode:
+                    maximum: 2.147483647E9
                     minimum: 1.0
                     type: integer
                   scaleInCooldown:
@@ -2856,6 +2881,38 @@ spec:
                 description: 'Which namespaces can reference this RedisCluster in
                   policies. Default: only the namespace of the RedisCluster.'
                 properties:
+                  allowedKeyPrefixes:
+                    description: 'Key prefixes that the CachePolicies of other namespaces
+                      may claim. A policy that matches no entry is rejected and loses
+                      its access, also if it was accepted before. An empty list allows
+                      only RateLimitPolicies. Default: any prefix that no other policy
+                      uses.'
+                    items:
+                      properties:
+                        namespaces:
+                          description: 'Names of the namespaces that may claim the
+                            prefix. Default: all allowed namespaces.'
+                          items:
+                            type: string
+                          maxItems: 256
+                          minItems: 1
+                          type: array
+                        prefix:
+                          description: The required start of a policy's keyPrefix,
+                            ending with a colon, such as "orders:". In "{namespace}:",
+                            the placeholder stands for the namespace of the policy.
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'prefix must end with '':'' and contain only
+                              letters, digits, . _ - / : and at most one "{namespace}:";
+                              use for example "orders:" or "{namespace}:"'
+                            rule: self.matches('^([A-Za-z0-9._:/-]*[{]namespace[}]:([A-Za-z0-9._:/-]*:)?|[A-Za-z0-9._:/-]+:)$')
+                      required:
+                      - prefix
+                      type: object
+                    maxItems: 256
+                    type: array
                   allowedNamespaces:
                     default: {}
                     description: 'Namespaces whose CachePolicies and RateLimitPolicies
@@ -2914,9 +2971,11 @@ spec:
                 properties:
                   allowRestore:
                     description: 'Whether the user for apps may run RESTORE, which
-                      Spring Session and Redisson need to rename keys in Cluster mode.
-                      A crafted payload can crash or take over the server. Default:
-                      false.'
+                      Spring Session and Redisson need to rename keys in Cluster mode,
+                      and whether that user and workloads may run BF.LOADCHUNK and
+                      CF.LOADCHUNK. A crafted payload can crash or take over the server.
+                      Default: false, but a RedisCluster that was created before 1.3.0
+                      keeps the LOADCHUNK commands.'
                     type: boolean
                   bindingUser:
                     description: 'The user whose credentials are in the Secret <name>-binding.
@@ -2972,6 +3031,13 @@ spec:
                       including those of workloads. Default: passwords are rotated
                       only on request.'
                     properties:
+                      closeConnections:
+                        description: 'Whether the operator closes the connections
+                          of all users except those of spec.auth.users when the overlap
+                          ends, so that a leaked password loses its access. Commands
+                          in progress fail, and clients must reconnect with the new
+                          password. Default: false.'
+                        type: boolean
                       every:
                         description: 'Interval between password rotations. Default:
                           passwords are rotated only when the annotation redtier.io/rotate-passwords
@@ -3202,6 +3268,7 @@ spec:
                   opsPerSecondPerNode:
                     description: 'Target number of operations per second for each
                       Redis node. Default: no target; only CPU usage limits the load.'
+                    maximum: 2.147483647E9
                     minimum: 1.0
                     type: integer
                   scaleInCooldown:

@@ -999,12 +999,6 @@ spec:
             - keyPrefix
             - targetRefs
             type: object
-            x-kubernetes-validations:
-            - message: 'a CachePolicy requires at least one entry in caches, locks
-                or queues, for example caches: {products: {ttl: 1h}}'
-              rule: (has(self.caches) && self.caches.size() > 0) || (has(self.locks)
-                && self.locks.size() > 0) || (has(self.queues) && self.queues.size()
-                > 0)
           status:
             properties:
               ancestors:
@@ -2342,7 +2336,9 @@ spec:
                 description: 'Prefix of every Redis key of this policy, for example
                   "catalog:". It must not overlap the prefix of another policy on
                   the same RedisCluster. It can contain only letters, digits and .
-                  _ - / : and must end with a colon.'
+                  _ - / : and must end with a colon. A policy without caches, locks
+                  and queues gives its workloads credentials for this prefix, which
+                  any Redis client can use.'
                 maxLength: 64
                 minLength: 2
                 type: string
@@ -2818,12 +2814,6 @@ spec:
             - keyPrefix
             - targetRefs
             type: object
-            x-kubernetes-validations:
-            - message: 'a CachePolicy requires at least one entry in caches, locks
-                or queues, for example caches: {products: {ttl: 1h}}'
-              rule: (has(self.caches) && self.caches.size() > 0) || (has(self.locks)
-                && self.locks.size() > 0) || (has(self.queues) && self.queues.size()
-                > 0)
           status:
             description: The state of the CachePolicy, as last observed by the operator.
             properties:
