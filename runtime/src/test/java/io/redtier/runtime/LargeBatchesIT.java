@@ -70,19 +70,11 @@ class LargeBatchesIT {
         Cache<String> cache = start(Duration.ofSeconds(1));
         link.limitRequests(2_200_000);
 
-        if (writeTogether(cache).contains(false)) {
-            // A busy machine can stall the link. The writes outlast the timeout in the second attempt too.
-            await().atMost(Duration.ofSeconds(30)).until(() -> cache.put("large", LARGE));
-            assertThat(writeTogether(cache)).containsOnly(true);
-        }
-    }
-
-    private List<Boolean> writeTogether(Cache<String> cache) {
         List<CompletableFuture<Boolean>> puts = IntStream.range(0, 6)
                 .mapToObj(i -> CompletableFuture.supplyAsync(() -> cache.putAll(Map.of("key " + i, LARGE)), threads))
                 .toList();
 
-        return puts.stream().map(CompletableFuture::join).toList();
+        assertThat(puts).map(CompletableFuture::join).containsOnly(true);
     }
 
     @Test

@@ -45,18 +45,9 @@ class SlowLoopCallsIT {
                 Documents.standalone(link.address()),
                 new ConnectionSettings(binding, Duration.ofMillis(timeoutMillis), 4, true),
                 new SimpleMeterRegistry());
-        awaitBothConnections();
-    }
-
-    /** On a busy machine, a read can time out and close its connection. */
-    private void awaitBothConnections() {
-        runUntil(() -> {
-            outcomes.clear();
-            runUntil(() -> read(1));
-            runUntil(() -> read(LARGE));
-            runUntil(() -> outcomes.size() == 2);
-            return outcomes.containsAll(List.of(1, LARGE));
-        });
+        runUntil(() -> read(1));
+        runUntil(() -> read(LARGE));
+        runUntil(() -> outcomes.size() == 2);
         outcomes.clear();
     }
 
@@ -76,12 +67,6 @@ class SlowLoopCallsIT {
         assertThat(read(LARGE) && read(1)).isTrue();
         runUntil(() -> outcomes.size() == 2);
 
-        if (outcomes.stream().anyMatch(RedisUnavailableException.class::isInstance)) {
-            // A busy machine can stall the link. The reply outlasts the timeout in the second attempt too.
-            awaitBothConnections();
-            assertThat(read(LARGE) && read(1)).isTrue();
-            runUntil(() -> outcomes.size() == 2);
-        }
         assertThat(outcomes).containsExactly(1, LARGE);
     }
 
