@@ -44,7 +44,7 @@ public final class UserGrants {
         SecretName name = new SecretName(
                 secret.getMetadata().getNamespace(), secret.getMetadata().getName());
         // Other Secrets are not read, because the cache may have only their metadata.
-        if (UserSecret.clusterOf(secret).isPresent() || isKnown(name)) {
+        if (UserSecret.workloadOf(secret).isPresent() || isKnown(name)) {
             update(name).forEach(onRevoked);
         }
     }

@@ -45,7 +45,7 @@ public final class UserSecrets {
 
     /** Those that are to be deleted when no instance needs them any more. */
     public Stream<OrphanedUser> orphaned() {
-        return secrets.storedByIndex(LEAVING, LEAVING).flatMap(secret -> OrphanedUser.read(secret).stream());
+        return secrets.byIndex(LEAVING, LEAVING).flatMap(secret -> OrphanedUser.read(secret).stream());
     }
 
     /** The workloads that have no policies any more, but a binding as long as they have users. */
