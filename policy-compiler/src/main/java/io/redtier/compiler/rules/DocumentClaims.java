@@ -52,7 +52,11 @@ public final class DocumentClaims {
         Map<String, QueueEntry> queues = new HashMap<>(document.queues());
         queues.values().removeIf(queue -> !kept.test(KeyClaim.of(queue.policy(), queue.cluster(), queue.keyPrefix())));
         Map<String, PrefixEntry> prefixes = new HashMap<>(document.prefixes());
-        prefixes.entrySet().removeIf(entry -> !kept.test(KeyClaim.of(entry.getKey(), entry.getValue().cluster(), entry.getValue().keyPrefix())));
+        prefixes.entrySet()
+                .removeIf(entry -> !kept.test(KeyClaim.of(
+                        entry.getKey(),
+                        entry.getValue().cluster(),
+                        entry.getValue().keyPrefix())));
         return PolicyDocument.of(document.workload(), document.clusters(), caches, locks, document.limits())
                 .withQueues(queues)
                 .withPrefixes(prefixes)

@@ -16,15 +16,19 @@ class DocumentClaimsTest {
 
     @Test
     void losingOnePrefixKeepsTheOtherPrefixOnlyPolicies() {
-        PolicyDocument both = EMPTY.withPrefixes(Map.of("shop/carts", CARTS, "shop/lost", new PrefixEntry("shop/shop", "lost:")));
+        PolicyDocument both =
+                EMPTY.withPrefixes(Map.of("shop/carts", CARTS, "shop/lost", new PrefixEntry("shop/shop", "lost:")));
 
-        assertThat(DocumentClaims.retain(both, claim -> claim.prefix().equals("carts:")).prefixes())
+        assertThat(DocumentClaims.retain(both, claim -> claim.prefix().equals("carts:"))
+                        .prefixes())
                 .containsOnlyKeys("shop/carts");
     }
 
     @Test
     void aPrefixOnlyPolicyMustBeInTheNamespaceOfItsWorkload() {
-        assertThat(DocumentClaims.areWellFormed(EMPTY.withPrefixes(Map.of("shop/carts", CARTS)))).isTrue();
-        assertThat(DocumentClaims.areWellFormed(EMPTY.withPrefixes(Map.of("other/carts", CARTS)))).isFalse();
+        assertThat(DocumentClaims.areWellFormed(EMPTY.withPrefixes(Map.of("shop/carts", CARTS))))
+                .isTrue();
+        assertThat(DocumentClaims.areWellFormed(EMPTY.withPrefixes(Map.of("other/carts", CARTS))))
+                .isFalse();
     }
 }
