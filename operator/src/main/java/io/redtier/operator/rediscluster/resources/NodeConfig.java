@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

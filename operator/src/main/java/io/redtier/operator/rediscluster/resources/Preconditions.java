@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.processing.dependent.workflow.Condition;
 import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
@@ -20,6 +21,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.tls.TlsGap;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Preconditions of Kubernetes objects that not every RedisCluster has. Stateless. */
@@ -33,6 +35,10 @@ public final class Preconditions {
                         .findIn(ClusterSpec.conditions(cluster))
                         .filter(ready -> !Ready.FORMING.matches(ready) && !Ready.READ_ONLY.matches(ready))
                         .isPresent()
+                || Optional.ofNullable(cluster.getStatus())
+                                .map(RedisClusterStatus::getSlotsAssigned)
+                                .orElse(0)
+                        > 0
                 || Following.status(cluster).map(SourceStatus::getStartedAt).isPresent();
         return !hasServed
                 && Stream.<HasMetadata>concat(
