@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.rediscluster.BindingStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.acl.UserSecret;
 import io.redtier.runtime.document.PrefixEntry;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
@@ -116,18 +122,7 @@ class PrefixOnlyPolicyMockTest {
     void aRotationReplacesThePasswordAfterTheOverlap() {
         WorkloadSecrets secrets = start("prefix-rotated");
         String previous = secrets.binding("password");
-        BindingStatus rotated = new BindingStatus();
-        rotated.setName("redis-binding");
-        rotated.setPasswordRotatedAt(Instant.now().minus(Duration.ofHours(2)).toString());
-
-        world.client()
-                .resources(RedisCluster.class)
-                .inNamespace("prefix-rotated")
-                .withName("redis")
-                .editStatus(cluster -> {
-                    cluster.getStatus().setBinding(rotated);
-                    return cluster;
-                });
+        rotate("prefix-rotated");
 
         world.eventually(
                 "the previous password expires", () -> assertThatThrownBy(() -> assertRestricted(secrets, previous))
@@ -151,6 +146,66 @@ class PrefixOnlyPolicyMockTest {
 
         world.eventually("the warning", () -> assertThat(world.condition(namespace, "carts", "Accepted", "Accepted"))
                 .contains("has no user per workload"));
+    }
+
+    @Test
+    void anOutdatedBindingDoesNotUndoARotationAfterARestart() {
+        WorkloadSecrets secrets = start("prefix-outdated");
+        String leaked = secrets.binding("password");
+        Map<String, String> outdated = secrets.ofBinding().getData();
+        rotate("prefix-outdated");
+        world.eventually(
+                "the rotation", () -> assertThat(secrets.binding("password")).isNotEqualTo(leaked));
+
+        world.restartOperator(
+                () -> world.edit(world.client().resource(secrets.ofBinding()), binding -> binding.setData(outdated)));
+
+        world.eventually("another password", () -> assertThat(secrets.binding("password"))
+                .isNotEqualTo(leaked));
+        world.eventually("it works", () -> assertRestricted(secrets, secrets.binding("password")));
+        assertThatThrownBy(() -> assertRestricted(secrets, leaked)).hasMessageContaining("WRONGPASS");
+    }
+
+    @Test
+    void aUserThatAwaitsItsRemovalRemembersTheLastRotation() throws Exception {
+        WorkloadSecrets secrets = start("prefix-leaving");
+        String first = secrets.binding("password");
+        rotate("prefix-leaving");
+        world.eventually(
+                "the rotation", () -> assertThat(secrets.binding("password")).isNotEqualTo(first));
+        CompletableFuture<Secret> leaving = new CompletableFuture<>();
+
+        try (var informer = world.client().resource(secrets.ofUser()).runnableInformer(0)) {
+            // An indexer sees every version, however soon the user is removed.
+            informer.addIndexers(Map.of("leaving", secret -> {
+                        UserSecret.leave(secret).ifPresent(removal -> leaving.complete(secret));
+                        return List.of();
+                    }))
+                    .run();
+            world.client()
+                    .resources(CachePolicy.class)
+                    .inNamespace("prefix-leaving")
+                    .withName("carts")
+                    .delete();
+
+            assertThat(leaving.get(1, TimeUnit.MINUTES).getMetadata().getAnnotations())
+                    .containsKey("redtier.io/password-rotated-at");
+        }
+    }
+
+    private void rotate(String namespace) {
+        BindingStatus rotated = new BindingStatus();
+        rotated.setName("redis-binding");
+        rotated.setPasswordRotatedAt(Instant.now().minus(Duration.ofHours(2)).toString());
+
+        world.client()
+                .resources(RedisCluster.class)
+                .inNamespace(namespace)
+                .withName("redis")
+                .editStatus(cluster -> {
+                    cluster.getStatus().setBinding(rotated);
+                    return cluster;
+                });
     }
 
     private WorkloadSecrets start(String namespace) {

@@ -85,6 +85,7 @@ public final class WorkloadUsers {
                 passwords.computeIfAbsent(cluster, id -> PasswordEntry.read(binding, id.bindingPath() + "username")
                         .filter(name::equals)
                         .flatMap(user -> PasswordEntry.read(binding, id.bindingPath() + "password"))
+                        .filter(found -> !isReplaced(found, id))
                         .orElseGet(RandomPassword::next));
         PasswordChange change = of.connection().passwordRotation();
         Rotation last = rotations.computeIfAbsent(cluster, id -> secret(id)
@@ -99,6 +100,15 @@ public final class WorkloadUsers {
             passwords.put(cluster, password);
         }
         return new Login(name, password);
+    }
+
+    /** Returns whether a rotation has replaced the password. Its write of the binding Secret may have failed. */
+    private boolean isReplaced(String password, ClusterId cluster) {
+        return secret(cluster)
+                .filter(secret -> secret.getMetadata().getAnnotations().containsKey(ROTATED))
+                .flatMap(UserSecret::read)
+                .filter(user -> !user.passwordHash().equals(AclUser.hash(password)))
+                .isPresent();
     }
 
     /**
@@ -201,10 +211,11 @@ public final class WorkloadUsers {
         Optional<AclUser> user = secret.flatMap(UserSecret::read);
         Optional<ClusterObject> cluster = watch.cluster(id);
         if (user.isPresent() && cluster.isPresent()) {
-            stored(id)
-                    .write(
-                            UserSecret.of(cluster.get().object(), workload, user.get(), removal),
-                            stored(id).grants());
+            Secret leaving = UserSecret.of(cluster.get().object(), workload, user.get(), removal);
+            // Otherwise a policy that returns would repeat the last rotation.
+            secret.map(before -> before.getMetadata().getAnnotations().get(ROTATED))
+                    .ifPresent(at -> leaving.getMetadata().getAnnotations().put(ROTATED, at));
+            stored(id).write(leaving, stored(id).grants());
         } else {
             remove(id);
         }
