@@ -51,6 +51,14 @@ record StoredUser(PolicyWatch watch, Workload workload, ClusterId cluster) {
                             + "; use fewer policies, or wait until the previous prefixes are revoked")
                     .build());
         }
+        if (!watch.userGrants().hasRoom(cluster.namespace())
+                && !before.accessible().containsAll(grants.permitted())) {
+            throw new KubernetesClientException(new StatusBuilder()
+                    .withCode(HTTP_UNPROCESSABLE)
+                    .withMessage("the Redis servers in namespace " + cluster.namespace()
+                            + " have too many key prefixes; delete policies, or raise -Xmx in the chart's javaOptions")
+                    .build());
+        }
         UserSecret.setDeadlines(desired, grants);
         Secret actual = stored().orElse(null);
         if (!PublishedObjects.isAsDesired(desired, actual)

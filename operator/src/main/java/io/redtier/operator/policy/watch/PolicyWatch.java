@@ -93,7 +93,11 @@ public class PolicyWatch {
                 (namespace, name) -> clusters.allowedSecret(namespace, name));
         this.configMaps = new ReadAfterWriteCache<>(client, (namespace, name) -> publishedObjects.get(namespace, name));
         this.secrets = new ReadAfterWriteCache<>(client, (namespace, name) -> ownSecrets.get(namespace, name));
-        this.userGrants = new UserGrants(secrets, keyPrefixOwnership, affectedPolicies::released);
+        this.userGrants = new UserGrants(
+                secrets,
+                keyPrefixOwnership,
+                affectedPolicies::released,
+                Runtime.getRuntime().maxMemory() / 12);
     }
 
     /**

@@ -15,10 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /** Tracks the key prefixes in the Secrets of workloads' users, and passes them to the ownership of prefixes. Thread-safe. */
 public final class UserGrants {
 
+    private static final Logger LOG = Logger.getLogger(UserGrants.class);
+    private static final int BYTES_PER_PREFIX = 400;
+
+    private final long bytesPerNamespace;
+    private final Map<String, Long> usedBytes = new HashMap<>();
     private final ReadAfterWriteCache<Secret> secrets;
     private final KeyPrefixOwnership ownership;
     private final Consumer<KeyClaim> onRevoked;
@@ -29,7 +35,12 @@ public final class UserGrants {
 
     private record SecretName(String namespace, String name) {}
 
-    UserGrants(ReadAfterWriteCache<Secret> secrets, KeyPrefixOwnership ownership, Consumer<KeyClaim> onRevoked) {
+    UserGrants(
+            ReadAfterWriteCache<Secret> secrets,
+            KeyPrefixOwnership ownership,
+            Consumer<KeyClaim> onRevoked,
+            long bytesPerNamespace) {
+        this.bytesPerNamespace = bytesPerNamespace;
         this.secrets = secrets;
         this.ownership = ownership;
         this.onRevoked = onRevoked;
@@ -66,6 +77,15 @@ public final class UserGrants {
         GrantedUser after = Optional.ofNullable(secrets.get(name.namespace(), name.name()))
                 .flatMap(UserGrants::read)
                 .orElse(null);
+        long growth = weight(after) - weight(users.get(name));
+        if (usedBytes.getOrDefault(name.namespace(), 0L) + growth > bytesPerNamespace) {
+            // The operator itself stops at half of the budget, so the namespace has written such Secrets.
+            LOG.warnf(
+                    "Ignoring the key prefixes in Secret %s/%s, because its namespace has too many",
+                    name.namespace(), name.name());
+            return List.of();
+        }
+        usedBytes.merge(name.namespace(), growth, (used, more) -> used + more == 0 ? null : used + more);
         GrantedUser before = after == null ? users.remove(name) : users.put(name, after);
         if (after != null) {
             after.grants()
@@ -83,6 +103,20 @@ public final class UserGrants {
         return revoked.stream()
                 .map(prefix -> KeyClaim.unowned(before.cluster(), prefix))
                 .toList();
+    }
+
+    /** Returns whether the Redis servers of a namespace can grant further prefixes. */
+    public synchronized boolean hasRoom(String namespace) {
+        return usedBytes.getOrDefault(namespace, 0L) < bytesPerNamespace / 2;
+    }
+
+    private static long weight(GrantedUser user) {
+        return user == null
+                ? 0
+                : user.workload().toString().length()
+                        + user.grants().accessible().stream()
+                                .mapToLong(prefix -> (long) BYTES_PER_PREFIX + prefix.length())
+                                .sum();
     }
 
     /** A Secret counts only for a Redis in its own namespace. */
