@@ -15,13 +15,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks for fewer objects per page while they are large, because the API server cannot limit a page's bytes. Thread-safe. */
+/**
+ * Asks for fewer objects per page while they are large, because the API server cannot limit a page's bytes. Of large Secrets
+ * and ConfigMaps, it lists only the metadata, so that they do not delay the operator's start. Thread-safe.
+ */
 final class AdaptivePages implements HttpClient {
 
     private static final Pattern LIMIT = Pattern.compile("(?<=[?&]limit=)\\d{1,9}");
+
+    private static final Pattern DATA_KINDS = Pattern.compile(".*/(secrets|configmaps)");
+    private static final int FIRST_DATA_LIMIT = 16;
+    private static final String ONLY_METADATA =
+            "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
     private final HttpClient http;
     private final Cache<String, Integer> reducedLimits =
@@ -44,7 +53,9 @@ final class AdaptivePages implements HttpClient {
             return http.sendAsync(request, type);
         }
         String list = request.uri().toString().replaceFirst("(?<=[?&])continue=[^&]*&", "");
-        int limit = Objects.requireNonNullElse(reducedLimits.getIfPresent(list), wanted);
+        boolean isData = wanted == BoundedStore.PAGE_OBJECTS
+                && DATA_KINDS.matcher(request.uri().getPath()).matches();
+        int limit = Objects.requireNonNullElse(reducedLimits.getIfPresent(list), isData ? FIRST_DATA_LIMIT : wanted);
         HttpRequest page = ((StandardHttpRequest) request)
                 .newBuilder()
                 .uri(LIMIT.matcher(request.uri().toString()).replaceFirst(Integer.toString(limit)))
@@ -58,12 +69,30 @@ final class AdaptivePages implements HttpClient {
                     return response;
                 })
                 .exceptionallyCompose(error -> {
-                    if (!(error.getCause() instanceof ResponseTooLargeException)) {
+                    if (limit == 1 || !mayBeTooLarge(error)) {
                         return CompletableFuture.failedFuture(error);
                     }
                     reducedLimits.put(list, Math.max(1, limit / 8));
-                    return sendAsync(request, type);
+                    return isData ? metadataPage(request, type, list) : sendAsync(request, type);
                 });
+    }
+
+    private <T> CompletableFuture<HttpResponse<T>> metadataPage(HttpRequest request, Class<T> type, String list) {
+        HttpRequest page = ((StandardHttpRequest) request)
+                .newBuilder()
+                .setHeader("Accept", ONLY_METADATA)
+                .build();
+        return http.sendAsync(page, type)
+                .thenApply(response -> {
+                    reducedLimits.invalidate(list);
+                    return response;
+                })
+                .exceptionallyCompose(error ->
+                        mayBeTooLarge(error) ? sendAsync(request, type) : CompletableFuture.failedFuture(error));
+    }
+
+    private static boolean mayBeTooLarge(Throwable error) {
+        return error.getCause() instanceof ResponseTooLargeException || error.getCause() instanceof TimeoutException;
     }
 
     @Override

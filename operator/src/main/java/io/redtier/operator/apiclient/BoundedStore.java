@@ -22,7 +22,7 @@ public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
 
     static final long NAMESPACE_BYTES = 1 << 20;
 
-    private static final long PAGE_OBJECTS = 100;
+    static final long PAGE_OBJECTS = 100;
     private static final int BYTES_PER_VALUE = 50;
 
     private final KubernetesSerialization json;
@@ -65,6 +65,9 @@ public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
 
     @Override
     public synchronized T put(String key, T received) {
+        if ("PartialObjectMetadata".equals(received.getKind())) {
+            return putMetadata(key, received);
+        }
         T object = reduce.apply(received);
         String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
         long bytes = namespace.isEmpty() ? 0 : weight(object, json);
@@ -80,6 +83,22 @@ public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
             objects.put(key, new Stored<>(new Placeholder<>(object, bytes, inUse, reduce), namespace, 0));
         }
         return previous;
+    }
+
+    /** Stores an object of which {@link AdaptivePages} has listed only the metadata. */
+    private T putMetadata(String key, T received) {
+        T known = get(key);
+        if (known != null
+                && known.getMetadata()
+                        .getResourceVersion()
+                        .equals(received.getMetadata().getResourceVersion())) {
+            return known;
+        }
+        Placeholder<T> placeholder = new Placeholder<>(received, Long.MAX_VALUE, false, reduce);
+        // The event handlers get the received object.
+        received.setMetadata(placeholder.get().getMetadata());
+        return release(objects.put(
+                key, new Stored<>(placeholder, received.getMetadata().getNamespace(), 0)));
     }
 
     @Override

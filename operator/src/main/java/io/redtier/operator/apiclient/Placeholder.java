@@ -1,6 +1,8 @@
 package io.redtier.operator.apiclient;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -10,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,16 +38,20 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
     private static final int MAX_ENTRIES = 32;
     private static final int MAX_OWNERS = 64;
     private static final int OWNER_CHARACTERS = 600;
-    private static final long BYTES_PER_LOOKUP = Runtime.getRuntime().maxMemory() / 16;
+    private static final long ORDINARY_BYTES = 128 << 10;
+    private static final long BYTES_PER_LOOKUP = Runtime.getRuntime().maxMemory() / 32;
+
+    /** The weights of the whole objects above the ordinary size, by identity. */
+    private static final Cache<HasMetadata, Long> WEIGHTS =
+            Caffeine.newBuilder().weakKeys().build();
 
     private final T standIn;
-    private final long bytes;
     private final UnaryOperator<T> reduce;
     private volatile SoftReference<T> whole;
     private volatile boolean inUse;
 
     Placeholder(T object, long bytes, boolean inUse, UnaryOperator<T> reduce) {
-        this.bytes = bytes;
+        weigh(object, bytes);
         this.inUse = inUse;
         this.reduce = reduce;
         this.whole = new SoftReference<>(inUse || bytes <= LARGE_BYTES ? object : null);
@@ -74,7 +81,7 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
             return null;
         }
         return object.getMetadata().getAdditionalProperties().get(FIELD) instanceof Placeholder<?> placeholder
-                ? ((Placeholder<T>) placeholder).keep(current)
+                ? ((Placeholder<T>) placeholder).keep(current, client)
                 : current;
     }
 
@@ -84,23 +91,29 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
      * @throws KubernetesClientException also if they are too large together
      */
     public static <T extends HasMetadata> List<T> resolveAll(List<T> objects, KubernetesClient client) {
+        List<T> resolved = new ArrayList<>(objects.size());
         long total = 0;
-        for (T object : objects) {
-            if (object.getMetadata().getAdditionalProperties().get(FIELD) instanceof Placeholder<?> placeholder) {
-                total += placeholder.bytes;
-                if (total > BYTES_PER_LOOKUP) {
-                    throw new KubernetesClientException(
-                            object.getKind() + " " + object.getMetadata().getName()
-                                    + " and other objects of its kind in namespace "
-                                    + object.getMetadata().getNamespace()
-                                    + " are too large for the operator to read together; delete some, or make them smaller");
-                }
+        for (T stored : objects) {
+            T object = resolve(stored, client);
+            if (object != null) {
+                resolved.add(object);
+                total += Objects.requireNonNullElse(WEIGHTS.getIfPresent(object), 0L);
+            }
+            if (total > BYTES_PER_LOOKUP) {
+                throw new KubernetesClientException(
+                        stored.getKind() + " " + stored.getMetadata().getName()
+                                + " and other objects of its kind in namespace "
+                                + stored.getMetadata().getNamespace()
+                                + " are too large for the operator to read together; delete some, or make them smaller");
             }
         }
-        return objects.stream()
-                .map(object -> resolve(object, client))
-                .filter(Objects::nonNull)
-                .toList();
+        return resolved;
+    }
+
+    private static void weigh(HasMetadata object, long bytes) {
+        if (bytes > ORDINARY_BYTES) {
+            WEIGHTS.put(object, bytes);
+        }
     }
 
     /** Fills in the copy of a custom resource that the SDK passes to a reconciler. Returns false if it has been deleted. */
@@ -121,8 +134,9 @@ public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
         return whole.isPresent();
     }
 
-    private T keep(T current) {
+    private T keep(T current, KubernetesClient client) {
         T reduced = reduce.apply(current);
+        weigh(reduced, BoundedStore.weight(reduced, client.getKubernetesSerialization()));
         inUse = true;
         // The informer compares versions, and would skip the event for a newer one.
         if (Objects.equals(

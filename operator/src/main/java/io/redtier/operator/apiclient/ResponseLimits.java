@@ -37,6 +37,9 @@ final class ResponseLimits implements Interceptor {
         if (AdaptivePages.limit(request.uri()) > 1) {
             return new Limited(next, new AtomicLong()::addAndGet, PAGE_BYTES, "the page is too large");
         }
+        if (request.uri().getPath().endsWith("/v1/pods") && AdaptivePages.limit(request.uri()) == 0) {
+            return new Limited(next, new AtomicLong()::addAndGet, bytesPerNamespace, "the list of pods is too large");
+        }
         Matcher list = NAMESPACED_LIST.matcher(request.uri().getPath());
         if (AdaptivePages.limit(request.uri()) == 1 || !list.matches()) {
             return next;

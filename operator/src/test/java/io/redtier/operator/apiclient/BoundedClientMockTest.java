@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -74,19 +75,17 @@ class BoundedClientMockTest {
     }
 
     @Test
-    void anInformerListsLargeObjectsInSmallPagesAndKeepsOnlyThoseThatAreRead() {
+    void anInformerListsOnlyTheMetadataOfLargeObjectsAndKeepsThoseThatAreRead() {
         try (var informer = client.resources(ConfigMap.class)
                 .inAnyNamespace()
                 .withLabelSelector("test")
                 .runnableInformer(0)
                 .run()) {
             Store<ConfigMap> store = informer.getStore();
-            assertThat(REQUESTS).anyMatch(request -> request.endsWith("limit=1"));
-            assertThat(store.list())
-                    .hasSize(7)
-                    .filteredOn(map -> !map.getData().isEmpty())
-                    .extracting(map -> map.getMetadata().getName())
-                    .containsExactly("small");
+            assertThat(store.list()).hasSize(7).allMatch(Placeholder::is);
+            assertThat(Placeholder.resolve(store.getByKey("default/small"), client)
+                            .getData())
+                    .containsEntry("key", "value");
             assertThat(Placeholder.is(client.getKubernetesSerialization().clone(store.getByKey("crowd/large-0"))))
                     .isTrue();
 
@@ -107,6 +106,16 @@ class BoundedClientMockTest {
                     .filteredOn(request -> request.endsWith("/large-0"))
                     .hasSize(1);
         }
+    }
+
+    @Test
+    void aPageOfLargeObjectsIsRequestedAgainWithFewerOfThem() {
+        var page = client.configMaps()
+                .inNamespace("crowd")
+                .list(new ListOptionsBuilder().withLimit(20L).build());
+
+        assertThat(page.getItems()).hasSize(2);
+        assertThat(page.getMetadata().getContinue()).isNotEmpty();
     }
 
     @Test

@@ -120,7 +120,9 @@ public final class Endpoint {
         Reads.Page page = reads.list(request, target);
         ObjectNode list = Tables.wanted(request)
                 ? tables.table(request, target.kind(), page.objects())
-                : plainList(target.kind(), page.objects());
+                : request.accept().contains("as=PartialObjectMetadataList")
+                        ? metadataList(page.objects())
+                        : plainList(target.kind(), page.objects());
         ObjectNode metadata =
                 list.withObjectProperty("metadata").put("resourceVersion", Long.toString(page.revision()));
         if (!page.next().isEmpty()) {
@@ -130,6 +132,16 @@ public final class Endpoint {
             }
         }
         return Responses.json(200, list);
+    }
+
+    private static ObjectNode metadataList(List<ObjectNode> objects) {
+        ObjectNode list = Json.object().put("kind", "PartialObjectMetadataList").put("apiVersion", "meta.k8s.io/v1");
+        ArrayNode items = list.putArray("items");
+        objects.forEach(object -> items.addObject()
+                .put("kind", "PartialObjectMetadata")
+                .put("apiVersion", "meta.k8s.io/v1")
+                .set("metadata", object.get("metadata")));
+        return list;
     }
 
     private ObjectNode plainList(Kind kind, List<ObjectNode> objects) {
