@@ -1,5 +1,7 @@
 package io.redtier.runtime.load;
 
+import java.util.function.Supplier;
+
 /** One call that reads one key, for as long as it waits for loads. The lock of {@link KeyLoads} guards its counts. */
 public final class Caller {
 
@@ -11,6 +13,10 @@ public final class Caller {
     private Long waitsSince;
     private int loadsInVain;
     private int failedLoads;
+    private String key;
+
+    /** Gives the turn from a load that has ended since the caller left its wait; see {@link RunningLoad}. */
+    private Supplier<Turn> missed;
 
     Caller(long beganAt, LoadContext context) {
         this.beganAt = beganAt;
@@ -38,6 +44,39 @@ public final class Caller {
             waitsSince = now;
         }
         return waitsSince;
+    }
+
+    /** A request of the sidecar continues with another key if the response has variants. */
+    void waitsFor(String nextKey) {
+        if (!nextKey.equals(key)) {
+            key = nextKey;
+            missed = null;
+        }
+    }
+
+    void left(Supplier<Turn> missedTurn) {
+        missed = missedTurn;
+    }
+
+    /** Returns the turn that the caller would have got if it had not left its wait, or null. */
+    Turn takeMissedTurn() {
+        Turn turn = missed == null ? null : missed.get();
+        missed = null;
+        return turn;
+    }
+
+    /** Returns the caller's turn after a load has ended; null if it keeps waiting. */
+    Turn turnAfter(long loadStart, Turn outcome, boolean latestLoad) {
+        if (outcome instanceof Turn.Alone) {
+            return outcome;
+        }
+        if (!beganBefore(loadStart)) {
+            return null;
+        }
+        if (outcome instanceof Turn.Shared) {
+            return outcome;
+        }
+        return latestLoad ? waitedInVain(outcome) : null;
     }
 
     /**

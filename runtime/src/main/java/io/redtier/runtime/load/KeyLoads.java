@@ -105,6 +105,7 @@ final class KeyLoads {
         }
 
         Wait join(String name, Caller caller, boolean polls, boolean bulk, Runnable onDelay) {
+            caller.waitsFor(name);
             long deadline = caller.waitsSince(now) + settings.maxWait().toNanos();
             Waiter waiter = new Waiter(caller, ++waiterNumber, deadline, polls, bulk, caller.slotIn(gate) != null);
             Wait wait = new Wait(name, waiter, onDelay);
@@ -270,7 +271,7 @@ final class KeyLoads {
 
     private synchronized List<String> awaited(Collection<String> names) {
         return names.stream()
-                .filter(name -> keys.containsKey(name) && keys.get(name).state.waiting() > 0)
+                .filter(name -> keys.containsKey(name) && keys.get(name).state.needsOutcome())
                 .toList();
     }
 

@@ -42,12 +42,6 @@ final class MissState {
     /** How long a load, and a request to Redis, may hold up other callers. In nanoseconds. */
     record Limits(long load, long ask) {}
 
-    /**
-     * @param leased whether its caller has been granted the lease
-     * @param awaited the loader that held the lease at the end of that caller's {@code maxWait}, or null
-     */
-    private record Running(Object load, long startedAt, boolean leased, String awaited) {}
-
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
     // Subsets of the waiters, so that a caller joins thousands of others without a scan.
@@ -68,9 +62,14 @@ final class MissState {
     private boolean needsSlot;
 
     /** The latest load, until it ends or is overdue. */
-    private Running running;
+    private RunningLoad running;
 
     void join(Waiter waiter) {
+        Turn missed = waiter.caller().takeMissedTurn();
+        if (missed != null) {
+            effects.add(new Effect.Answer(waiter, missed));
+            return;
+        }
         waiters.add(waiter);
         if (waiter.nested()) {
             nested.add(waiter);
@@ -81,13 +80,16 @@ final class MissState {
         }
         polling.add(waiter);
         polls.joined(waiter);
-        if (running != null && running.leased()) {
+        if (running != null && running.leased) {
             effects.add(new Effect.Delay(waiter));
         }
     }
 
     /** @param forOthers what the waiter's request to Redis has shown, or null */
     void leave(Waiter waiter, Turn forOthers) {
+        if (running != null && forOthers instanceof Turn.Unavailable && waiter.equals(polls.asker())) {
+            waiters.stream().filter(polls::covers).forEach(other -> running.leftBy(other.caller()));
+        }
         remove(waiter);
         if (waiter.equals(reserver)) {
             reserver = null;
@@ -151,7 +153,7 @@ final class MissState {
     void started(Object load, Waiter leader, long now) {
         boolean leased = leader != null && (leader.equals(holder) || (leader.equals(reserver) && reserverLeased));
         boolean timedOut = leader != null && now - leader.deadline() >= 0;
-        running = new Running(load, now, leased, timedOut ? polls.otherLoader() : null);
+        running = new RunningLoad(load, now, leased, timedOut ? polls.otherLoader() : null);
         reserver = null;
         if (leader != null) {
             remove(leader);
@@ -164,36 +166,30 @@ final class MissState {
      * @param outcome a {@link Turn.Shared} or {@link Turn.Failed}; {@link Turn#ALONE} if the result cannot be shared; or null
      */
     void ended(Object load, long startedAt, Turn outcome) {
-        boolean latest = running != null && running.load().equals(load);
-        polls.loadEnded(latest && running.leased() && outcome instanceof Turn.Shared shared && !shared.cached());
+        boolean latest = running != null && running.load.equals(load);
+        polls.loadEnded(latest && running.leased && outcome instanceof Turn.Shared shared && !shared.cached());
         if (latest) {
-            if (running.awaited() != null && !(outcome instanceof Turn.Failed)) {
-                polls.overtook(running.awaited());
+            if (running.awaited != null && !(outcome instanceof Turn.Failed)) {
+                polls.overtook(running.awaited);
             }
+            running.ended(outcome);
             running = null;
         }
-        if (outcome instanceof Turn.Alone) {
-            answer(waiter -> outcome);
-        } else if (outcome instanceof Turn.Shared) {
-            answer(waiter -> waiter.caller().beganBefore(startedAt) ? outcome : null);
-        } else if (latest) {
-            answer(waiter ->
-                    waiter.caller().beganBefore(startedAt) ? waiter.caller().waitedInVain(outcome) : null);
-        }
+        answer(waiter -> waiter.caller().turnAfter(startedAt, outcome, latest));
     }
 
     /** Reports that a load has not reached the origin, so that no caller has waited for it in vain. */
     void declined(Object load) {
         polls.loadEnded(false);
-        if (running != null && running.load().equals(load)) {
+        if (running != null && running.load.equals(load)) {
             running = null;
         }
     }
 
     /** Takes the steps that are due, and returns the effects of these and of the events since the last call. */
     List<Effect> advance(long now, Limits limits) {
-        if (running != null && !waiters.isEmpty() && now - running.startedAt() >= limits.load()) {
-            ended(running.load(), running.startedAt(), null);
+        if (running != null && !waiters.isEmpty() && now - running.startedAt >= limits.load()) {
+            ended(running.load, running.startedAt, null);
         }
         if (polls.asker() != null && now - polls.askedAt() >= limits.ask()) {
             polls.replied(null, true, now);
@@ -253,7 +249,7 @@ final class MissState {
     OptionalLong nextAdvance(long now, Limits limits) {
         long wait = !hasCallers() && polls.hasOvertaken() ? polls.retentionEnd() - now : Long.MAX_VALUE;
         if (running != null && !waiters.isEmpty()) {
-            wait = running.startedAt() + limits.load() - now;
+            wait = running.startedAt + limits.load() - now;
         }
         if (polls.asker() != null && !(polling.isEmpty() && withoutRedis.isEmpty())) {
             wait = Math.min(wait, polls.askedAt() + limits.ask() - now);
@@ -299,6 +295,10 @@ final class MissState {
 
     int waiting() {
         return waiters.size();
+    }
+
+    boolean needsOutcome() {
+        return !waiters.isEmpty() || (running != null && running.callersMayReturn());
     }
 
     boolean isLoading() {

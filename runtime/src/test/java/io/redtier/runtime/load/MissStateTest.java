@@ -166,6 +166,56 @@ class MissStateTest {
         assertThat(state.nextAdvance(now, LIMITS)).isEmpty();
     }
 
+    @Test
+    void aLoadCountsIfItEndsWhileItsCallersHandleAFailureOfRedis() {
+        List<Waiter> waiters = loseRedisDuringALoad();
+        endLoad(new Turn.Failed(new IllegalStateException("first")));
+        waiters.forEach(this::joinWithoutRedis);
+        Turn second = new Turn.Failed(new IllegalStateException("second"));
+        endLoad(second);
+
+        assertThat(leaders).hasSize(2);
+        assertThat(turns.values()).containsExactly(second, second);
+    }
+
+    @Test
+    void callersGetTheValueOfALoadThatEndsWhileTheyHandleAFailureOfRedis() {
+        List<Waiter> waiters = loseRedisDuringALoad();
+        Turn value = new Turn.Shared("value", false);
+        endLoad(value);
+        waiters.forEach(this::joinWithoutRedis);
+
+        assertThat(leaders).hasSize(1);
+        assertThat(turns.values()).containsExactly(value, value, value);
+    }
+
+    @Test
+    void aCallerThatContinuesWithAnotherKeyDoesNotGetTheValueOfTheFirst() {
+        Waiter waiter = loseRedisDuringALoad().get(0);
+        endLoad(new Turn.Shared("value", false));
+        waiter.caller().waitsFor("another key");
+        joinWithoutRedis(waiter);
+
+        assertThat(leaders).hasSize(2);
+        assertThat(turns).isEmpty();
+    }
+
+    /** Returns three waiters that have left, although they may share the running load. */
+    private List<Waiter> loseRedisDuringALoad() {
+        List<Waiter> waiters = join(4, true);
+        reply(GRANTED);
+        sleep();
+        state.leave(asks.get(1), new Turn.Unavailable(null));
+        advance();
+        turns.clear();
+        return waiters.subList(1, 4);
+    }
+
+    private void joinWithoutRedis(Waiter earlier) {
+        state.join(new Waiter(earlier.caller(), now, earlier.deadline(), false, false, false));
+        advance();
+    }
+
     private void overtake(String loader) {
         join(1, true);
         while (leaders.isEmpty()) {
