@@ -52,7 +52,7 @@ final class PrepareRollbackCommand extends NamespacesCommand {
         }
         if (blocked > 0) {
             throw new PluginFailure(
-                    ExitCode.FAILED, "do not roll back: versions before 1.1.0 cannot manage the objects above");
+                    ExitCode.FAILED, "do not roll back: earlier versions cannot manage the objects above");
         }
         if (failed > 0) {
             throw new PluginFailure(
