@@ -28,7 +28,7 @@ final class AccessRestrictions {
     /** Creates a missing NetworkPolicy before the workflow, which applies its objects in parallel. */
     void createPolicy(RedisCluster cluster, Context<RedisCluster> context) {
         if (NetworkIsolation.isMissing(cluster, context)) {
-            NetworkPolicy policy = ClientNetworkPolicy.withoutAddedPorts(cluster, config, context);
+            NetworkPolicy policy = ClientNetworkPolicy.withValidPorts(cluster, config, context);
             policy.addOwnerReference(cluster);
             policy.getMetadata().setResourceVersion(ONLY_IF_ABSENT);
             attempt("create the NetworkPolicy", () -> context.resourceOperations()
@@ -36,11 +36,12 @@ final class AccessRestrictions {
         }
     }
 
-    /** Applies who may connect, while an error blocks the spec. */
+    /** Applies narrower access while an error blocks the spec. Wider access may depend on the blocked TLS settings. */
     void applyWhileBlocked(RedisCluster cluster, Context<RedisCluster> context) {
         ClientNetworkPolicy.find(cluster, context).ifPresent(actual -> {
-            NetworkPolicy wanted = ClientNetworkPolicy.withoutAddedPorts(cluster, config, context);
-            if (!AllowedPeers.withClientsOf(wanted, actual).getSpec().equals(actual.getSpec())) {
+            NetworkPolicy wanted = ClientNetworkPolicy.withValidPorts(cluster, config, context);
+            if (AllowedPeers.excludesAClient(wanted, actual)
+                    && !AllowedPeers.withClientsOf(wanted, actual).getSpec().equals(actual.getSpec())) {
                 attempt("update the NetworkPolicy", () -> context.resourceOperations()
                         .jsonPatch(actual, current -> AllowedPeers.withClientsOf(wanted, current)));
             }

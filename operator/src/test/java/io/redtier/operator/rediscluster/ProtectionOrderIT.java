@@ -100,6 +100,11 @@ class ProtectionOrderIT {
             assertThat(service.get().getSpec().getLoadBalancerSourceRanges()).containsExactly("127.0.0.0/8");
             shop.awaitCondition("NetworkIsolated", "True", "Applied");
 
+            apply(shop, oneNetwork + OPEN + BLOCKED);
+            assertThat(allowsAllNamespaces(shop))
+                    .as("wider access applies early")
+                    .isFalse();
+
             apply(shop, oneNetwork);
             assertThat(service.get().getSpec().getLoadBalancerSourceRanges()).containsExactly("127.0.0.0/8");
             apply(shop, everyNetwork + OPEN);
@@ -143,6 +148,24 @@ class ProtectionOrderIT {
             shop.awaitCondition("ExternallyReachable", "True", "Reachable");
             assertThat(shop.externalBinding().get("uri")).startsWith("rediss://");
             assertRequiresCertificate(shop, shop.externalBinding(), "shop-external");
+        }
+    }
+
+    @Test
+    void aNetworkPolicyForABlockedSpecKeepsThePortsOfAddedContainersOpen() {
+        String template = """
+                podTemplate:
+                  spec:
+                    serviceAccountName: missing
+                    containers: [{name: agent, image: agent, ports: [{containerPort: 9100}]}]
+                """;
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "added-ports", SPEC + template)) {
+            shop.awaitCondition("NetworkIsolated", "True", "Applied");
+
+            assertThat(policy(shop).get().getSpec().getIngress().stream()
+                            .flatMap(rule -> rule.getPorts().stream())
+                            .map(port -> port.getPort().getIntVal()))
+                    .contains(9100);
         }
     }
 

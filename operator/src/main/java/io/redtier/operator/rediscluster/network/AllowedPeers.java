@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.network;
 
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
@@ -18,6 +19,8 @@ public final class AllowedPeers {
 
     /** Stands for a rule without peers, which allows every source. */
     private static final NetworkPolicyPeer ANY = new NetworkPolicyPeer();
+
+    private static final NetworkPolicyPeer ALL_NAMESPACES = new NetworkPolicyPeer(null, new LabelSelector(), null);
 
     private AllowedPeers() {}
 
@@ -47,6 +50,12 @@ public final class AllowedPeers {
                 .endIngress()
                 .endSpec()
                 .build();
+    }
+
+    /** Returns whether {@code wanted} may exclude a client that {@code actual} allows. */
+    public static boolean excludesAClient(NetworkPolicy wanted, NetworkPolicy actual) {
+        Set<NetworkPolicyPeer> clients = on(RedisPorts.REDIS, wanted);
+        return !clients.contains(ALL_NAMESPACES) && !clients.containsAll(on(RedisPorts.REDIS, actual));
     }
 
     private static Set<NetworkPolicyPeer> on(int port, NetworkPolicy policy) {

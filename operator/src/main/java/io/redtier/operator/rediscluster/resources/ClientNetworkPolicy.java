@@ -24,6 +24,7 @@ import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.podtemplate.AddedPorts;
+import io.redtier.operator.rediscluster.podtemplate.PodTemplateRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +110,11 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
                 .build();
     }
 
-    /** Returns the desired NetworkPolicy without the ports of {@code spec.podTemplate}, which may be invalid. */
-    public static NetworkPolicy withoutAddedPorts(
+    /** Returns the desired NetworkPolicy, without the ports of an invalid {@code spec.podTemplate}. */
+    public static NetworkPolicy withValidPorts(
             RedisCluster cluster, OperatorConfig config, Context<RedisCluster> context) {
-        if (cluster.getSpec().getPodTemplate() == null) {
+        if (cluster.getSpec().getPodTemplate() == null
+                || PodTemplateRules.faults(cluster.getSpec().getPodTemplate()).isEmpty()) {
             return desired(cluster, config, context);
         }
         RedisCluster plain = Serialization.clone(cluster);

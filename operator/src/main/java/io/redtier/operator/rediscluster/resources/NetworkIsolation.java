@@ -39,7 +39,7 @@ public final class NetworkIsolation implements ConditionSource {
         }
         Optional<NetworkPolicy> policy = ClientNetworkPolicy.find(cluster, context);
         if (policy.isPresent()
-                && !AllowedPeers.match(policy.get(), ClientNetworkPolicy.withoutAddedPorts(cluster, config, context))) {
+                && !AllowedPeers.match(policy.get(), ClientNetworkPolicy.withValidPorts(cluster, config, context))) {
             return Optional.of(NetworkIsolated.OUTDATED.with("NetworkPolicy " + name
                     + " does not match spec.access.allowedNamespaces; if this persists, see the condition"
                     + " ConfigurationApplied"));
