@@ -14,7 +14,7 @@ import lombok.Data;
 
 /** What a RedisCluster is, as last observed. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@SchemaCustomizer(value = MapLists.class, input = "conditions[type] details[type] nodes[pod]")
+@SchemaCustomizer(value = MapLists.class, input = "conditions[type] details[type] nodes[pod] pendingApprovals[id]")
 @Data
 public class RedisClusterStatus {
 
@@ -45,6 +45,14 @@ public class RedisClusterStatus {
     @JsonPropertyDescription(
             "The topology changes that the operator plans to make, in order. Empty if none are planned.")
     private List<PlannedStep> plan;
+
+    @JsonPropertyDescription(
+            "The steps that wait for an approval, because they may lose data. Several entries can be alternatives. "
+                    + "Approve one with kubectl redtier approve, or with the annotation redtier.io/approve.")
+    private List<PendingApproval> pendingApprovals;
+
+    @JsonPropertyDescription("The ID of the approval that the operator accepted last.")
+    private String acceptedApproval;
 
     @JsonPropertyDescription("The Redis nodes, as last observed.")
     private List<NodeStatus> nodes;
