@@ -68,6 +68,10 @@ public interface OperatorConfig {
         @WithDefault("10m")
         Duration progressDeadline();
 
+        /** How long missing pods may take to start before the status offers an approval that gives up their data. */
+        @WithDefault("1m")
+        Duration startGrace();
+
         /** The repository that `spec.version` is a tag of when `spec.image` is not given. */
         @WithDefault("redis")
         String imageRepository();

@@ -1,9 +1,16 @@
 package io.redtier.crds.conditions;
 
+import io.redtier.crds.rediscluster.PendingApproval;
+import java.util.List;
 import java.util.Objects;
 
-/** A condition from one observation, before it is merged into a status. {@link Reason#with} creates it. Immutable. */
-public record StatusCondition(String type, Truth truth, String reason, String message) {
+/**
+ * A condition from one observation, before it is merged into a status. {@link Reason#with} creates it.
+ *
+ * @param approvals the approvals that a feature adds to the status with this condition; they must not be changed
+ */
+public record StatusCondition(
+        String type, Truth truth, String reason, String message, List<PendingApproval> approvals) {
 
     /** The status of a Kubernetes condition. */
     public enum Truth {
@@ -19,6 +26,12 @@ public record StatusCondition(String type, Truth truth, String reason, String me
 
     public StatusCondition {
         Objects.requireNonNull(message, "message");
+        approvals = List.copyOf(approvals);
+    }
+
+    /** Creates a condition that offers no approval. */
+    public StatusCondition(String type, Truth truth, String reason, String message) {
+        this(type, truth, reason, message, List.of());
     }
 
     public boolean is(ConditionType other) {
@@ -30,6 +43,6 @@ public record StatusCondition(String type, Truth truth, String reason, String me
     }
 
     public StatusCondition withMessage(String other) {
-        return new StatusCondition(type, truth, reason, other);
+        return new StatusCondition(type, truth, reason, other, approvals);
     }
 }

@@ -21,6 +21,9 @@ public class PendingApproval {
             "Why the step needs an approval, as the reason of a condition, such as AmbiguousPrimary or WaitingForNodes.")
     private String reason;
 
+    @JsonPropertyDescription("The pod that cannot start without this approval, if the pod itself asks for it.")
+    private String pod;
+
     @JsonPropertyDescription("What the approval allows.")
     private String allows;
 

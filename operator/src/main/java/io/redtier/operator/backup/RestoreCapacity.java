@@ -1,9 +1,14 @@
 package io.redtier.operator.backup;
 
+import io.redtier.crds.conditions.FeatureConditions.BackupRestored;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import java.util.Optional;
 
 /** Decides whether the nodes of a new RedisCluster can hold a backup. Pure. */
@@ -15,20 +20,24 @@ public final class RestoreCapacity {
     private RestoreCapacity() {}
 
     /** Returns why the backup must not be loaded, with the remedy; empty if it may. */
-    public static Optional<String> problem(RedisCluster cluster, BackupSummary backup) {
+    public static Optional<StatusCondition> problem(RedisCluster cluster, BackupSummary backup) {
         long limit = NodeMemoryLimit.of(cluster).orElse(Long.MAX_VALUE);
         boolean fitsAsItIs = backup.usedMemory() <= limit * MARGIN;
         if (!evicts(cluster)) {
             // Fewer shards lose nothing here: a scale-in that does not fit is rejected later.
-            return fitsAsItIs ? Optional.empty() : Optional.of(shortage(backup.usedMemory(), limit));
+            return fitsAsItIs ? Optional.empty() : Optional.of(BackupRestored.TOO_LARGE.with(shortage(backup.usedMemory(), limit)));
         }
-        String approval = "evict-" + cluster.getMetadata().getUid().split("-", -1)[0];
-        if ((fitsAsItIs && afterMerging(cluster, backup) <= limit) || approval.equals(ClusterSpec.approved(cluster))) {
+        ApprovalRequest approval = new ApprovalRequest(
+                ApprovalKind.RestoreWithEviction,
+                "evict-" + cluster.getMetadata().getUid().split("-", -1)[0],
+                "restore anyway and let Redis evict keys",
+                "the restored keys that do not fit into spec.memory");
+        if ((fitsAsItIs && afterMerging(cluster, backup) <= limit) || approval.isTaken(ClusterSpec.approved(cluster))) {
             return Optional.empty();
         }
-        return Optional.of(shortage(Math.max(backup.usedMemory(), afterMerging(cluster, backup)), limit)
-                + (afterMerging(cluster, backup) > 0 ? ", or set spec.shards to " + backup.shards() : "")
-                + ". To restore anyway and let Redis evict keys: " + ClusterSpec.approvalCommand(cluster, approval));
+        String finding = shortage(Math.max(backup.usedMemory(), afterMerging(cluster, backup)), limit)
+                + (afterMerging(cluster, backup) > 0 ? ", or set spec.shards to " + backup.shards() : "");
+        return Optional.of(ApprovalOffers.condition(BackupRestored.TOO_LARGE.with(finding), cluster, approval));
     }
 
     /** Returns whether Redis has to evict keys of the backup. */

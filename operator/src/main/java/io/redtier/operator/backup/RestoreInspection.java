@@ -60,6 +60,6 @@ final class RestoreInspection {
                 isPlain && isSharded && backup.shards() < cluster.getSpec().getShards()
                         ? "one Redis node loads a whole RDB file before rebalancing, so "
                         : "";
-        return RestoreCapacity.problem(cluster, backup).map(why -> BackupRestored.TOO_LARGE.with(context + why));
+        return RestoreCapacity.problem(cluster, backup).map(found -> found.withMessage(context + found.message()));
     }
 }

@@ -164,6 +164,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 spec::advanceModeChange,
                 resources::applyObjects,
                 rollout::planReplacements,
+                status::withholdEarlyApprovals,
                 rollout::updateFleetPlace,
                 nodes::updateUsers,
                 nodes::killOverdueScripts,

@@ -10,6 +10,7 @@ import io.redtier.operator.OperatorConfig.RedisClusterSettings;
 import io.redtier.operator.acl.HelmOwnedSecrets;
 import io.redtier.operator.acl.PasswordConsent;
 import io.redtier.operator.rediscluster.externalaccess.ExternalAccessCondition;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.LastResults;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ConditionSource;
@@ -18,6 +19,7 @@ import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.observation.ConfigReconciliation;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.status.SpecWarnings;
+import io.redtier.operator.rediscluster.status.StartGrace;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.upgrade.RunningServer;
@@ -40,11 +42,13 @@ final class StatusSteps {
     private final ReferencedSecrets secrets;
     private final Clock clock;
     private final RedisClusterSettings settings;
+    private final StartGrace startGrace;
 
     StatusSteps(
             StatusReport report,
             @All List<ConditionSource> sources,
             ReferencedSecrets secrets,
+            ClusterMemory memory,
             Clock clock,
             OperatorConfig config) {
         this.report = report;
@@ -52,6 +56,11 @@ final class StatusSteps {
         this.secrets = secrets;
         this.clock = clock;
         this.settings = config.rediscluster();
+        this.startGrace = new StartGrace(memory, settings.startGrace());
+    }
+
+    void withholdEarlyApprovals(Reconciliation pass) {
+        pass.state = startGrace.apply(pass.cluster, pass.state, clock.instant());
     }
 
     void collectConditions(Reconciliation pass) {

@@ -38,7 +38,7 @@ class RestoreCapacityTest {
     @Test
     void anApprovedEvictionIsReported() {
         RedisCluster cluster = cluster(3, "16Mi", "allkeys-lru");
-        assertThat(RestoreCapacity.problem(cluster, BACKUP).orElseThrow())
+        assertThat(RestoreCapacity.problem(cluster, BACKUP).orElseThrow().message())
                 .contains("needs 18.7 MiB", "set spec.shards to 4")
                 .endsWith("redtier.io/approve=evict-u");
 

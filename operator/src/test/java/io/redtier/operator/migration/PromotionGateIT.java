@@ -83,7 +83,7 @@ class PromotionGateIT extends MigrationFixture {
                                 target.gate.source,
                                 List.of(target.gate.nodes.get(0).settings()),
                                 false)
-                        .condition(Optional.empty())
+                        .condition(false)
                         .message())
                 .endsWith("spec.memory.policy: noeviction, spec.config.hash-max-listpack-entries: \"1000\"");
 

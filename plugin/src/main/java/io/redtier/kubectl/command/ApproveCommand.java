@@ -1,6 +1,7 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.rediscluster.ApprovalSentence;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
@@ -9,12 +10,10 @@ import io.redtier.kubectl.status.Approval;
 import io.redtier.kubectl.status.ClusterSummary;
 import io.redtier.kubectl.text.Table;
 import io.redtier.kubectl.text.Table.Cell;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Approves a step. */
@@ -39,12 +38,8 @@ final class ApproveCommand extends ClusterCommand {
     @Mixin
     private OutputFormat output;
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "TIME",
-            converter = TargetOptions.Time.class,
-            description = "How long to wait until the step is no longer pending. Default: do not wait.")
-    private Duration timeout;
+    @Mixin
+    private Patience patience;
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
@@ -67,21 +62,48 @@ final class ApproveCommand extends ClusterCommand {
                         "no pending approval has the ID '" + id
                                 + "', or it is no longer valid; list the pending approvals with: kubectl redtier approve "
                                 + name));
-        consent.require(terminal, "Approve this step: " + approval.what() + "?");
-        kubectl.annotate(Kind.RedisCluster, name, Approval.ANNOTATION, id);
-        if (timeout != null) {
-            new Patience(timeout)
-                    .await(
-                            () -> Optional.of(id).filter(any -> pending(kubectl.get(Kind.RedisCluster, name)).stream()
-                                    .noneMatch(one -> one.id().equals(id))),
-                            "the step is approved, but still pending; see: kubectl redtier status " + name + " -n "
-                                    + kubectl.namespace(),
-                            () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
-        }
-        terminal.out()
-                .println(
-                        "approved; check progress with: kubectl redtier status " + name + " -n " + kubectl.namespace());
+        consent.require(terminal, "Approve this step: " + approval.describe() + "?");
+        kubectl.annotate(Kind.RedisCluster, name, ApprovalSentence.ANNOTATION, id);
+        String status = "kubectl redtier status " + name + " -n " + kubectl.namespace();
+        patience.await(
+                () -> Optional.of(kubectl.get(Kind.RedisCluster, name)).filter(now -> isAccepted(cluster, now, status)),
+                "the annotation is set, but the operator has not accepted the approval yet"
+                        + (isPaused(cluster) ? ", because spec.paused is set" : "") + "; see: " + status,
+                () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
+        terminal.out().println("approved; check progress with: " + status);
         return ExitCode.OK;
+    }
+
+    /** Returns false while the approval is pending, and fails if its request has disappeared for another cause. */
+    private boolean isAccepted(JsonNode before, JsonNode now, String statusCommand) {
+        if (id.equals(now.at("/status/acceptedApproval").asText())) {
+            return true;
+        }
+        if (ids(now).contains(id) || isPaused(now)) {
+            return false;
+        }
+        if (before.path("status").has("pendingApprovals")) {
+            throw new PluginFailure(
+                    ExitCode.NOT_FOUND,
+                    "the operator has not accepted the approval, because the RedisCluster has changed and the step is"
+                            + " no longer pending; see: " + statusCommand);
+        }
+        // Operators before 1.3.0 only stop asking.
+        if (!ids(before).containsAll(ids(now))) {
+            throw new PluginFailure(
+                    ExitCode.NOT_WELL,
+                    "the operator now asks for a different approval, and may not have accepted this one; see: "
+                            + statusCommand);
+        }
+        return true;
+    }
+
+    private static boolean isPaused(JsonNode cluster) {
+        return cluster.at("/spec/paused").asBoolean();
+    }
+
+    private static List<String> ids(JsonNode cluster) {
+        return pending(cluster).stream().map(Approval::id).toList();
     }
 
     private static List<Approval> pending(JsonNode cluster) {
@@ -96,7 +118,7 @@ final class ApproveCommand extends ClusterCommand {
             terminal.say("RedisCluster " + name + " has no pending approvals");
         }
         Table table = new Table();
-        approvals.forEach(one -> table.row(new Cell(one.id(), terminal.style()::strong), Cell.of(one.what())));
+        approvals.forEach(one -> table.row(new Cell(one.id(), terminal.style()::strong), Cell.of(one.describe())));
         output.print(terminal, approvals, table::lines);
     }
 }

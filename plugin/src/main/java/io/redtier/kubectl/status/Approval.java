@@ -1,41 +1,52 @@
 package io.redtier.kubectl.status;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.redtier.crds.rediscluster.ApprovalSentence;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * A step that the operator takes only if a person approves it. Immutable.
+ * A step that the operator takes only after an approval. Operators before 1.3.0 report only its ID and description.
+ * Immutable.
  *
- * @param id what the annotation has to say
- * @param what it allows, such as "make shop-1 the primary; ..."
+ * @param id the value for the annotation
+ * @param what the step, such as "make shop-1 the primary; ..."
  */
-public record Approval(String id, String what) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Approval(
+        String id, String what, String kind, String reason, String discards, Boolean mayBeUndone, String since) {
 
-    /** On a RedisCluster: the id of what a person approves. */
-    public static final String ANNOTATION = "redtier.io/approve";
-
-    /** As the operator writes it into messages: "To (what): kubectl annotate ... redtier.io/approve=(id)". */
-    private static final Pattern COMMAND =
-            Pattern.compile("\\bTo ((?:(?!\\bTo ).)*?): kubectl annotate \\S+ \\S+ -n \\S+ --overwrite "
-                    + Pattern.quote(ANNOTATION) + "=([0-9a-f]+)");
-
-    /** Those that a message names. */
-    static List<Approval> in(String message) {
-        List<Approval> all = new ArrayList<>();
-        Matcher matcher = COMMAND.matcher(message);
-        while (matcher.find()) {
-            all.add(new Approval(matcher.group(2), matcher.group(1)));
-        }
-        return all;
+    /** Returns the entries of {@code status.pendingApprovals}. */
+    static List<Approval> listedIn(RedisClusterStatus status) {
+        return Stream.ofNullable(status.getPendingApprovals())
+                .flatMap(List::stream)
+                .map(entry -> new Approval(
+                        entry.getId(),
+                        entry.getAllows(),
+                        entry.getKind(),
+                        entry.getReason(),
+                        entry.getDiscards(),
+                        entry.getMayBeUndone(),
+                        entry.getSince()))
+                .toList();
     }
 
-    /** The message without the commands, which are shown by themselves. */
-    static String without(String message) {
-        return COMMAND.matcher(message)
-                .replaceAll("")
-                .replaceAll("([.;])(\\s*[.;])+", "$1")
-                .replaceAll("[.;\\s]+$", "");
+    /** Returns the approvals that belong to a condition. Its message is parsed only if the status lacks the fields. */
+    static List<Approval> of(RedisClusterStatus status, String reason, String message) {
+        if (status.getPendingApprovals() == null && status.getAcceptedApproval() == null) {
+            return ApprovalSentence.findIn(message).stream()
+                    .map(sentence -> new Approval(sentence.id(), sentence.allows(), null, null, null, null, null))
+                    .toList();
+        }
+        return listedIn(status).stream()
+                .filter(approval -> Objects.equals(reason, approval.reason) || message.contains(approval.id))
+                .toList();
+    }
+
+    /** Returns the step together with what it discards. */
+    public String describe() {
+        return discards == null || what.contains(discards) ? what : what + " (discards " + discards + ")";
     }
 }

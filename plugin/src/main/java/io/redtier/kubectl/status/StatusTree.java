@@ -131,7 +131,7 @@ public final class StatusTree {
         boolean person = waiting.on().equals(Waiting.PERSON);
         List<Tree> approvals = waiting.approvals().stream()
                 .map(approval -> new Tree(
-                        "to " + SafeText.of(approval.what()) + ":",
+                        "to " + SafeText.of(approval.describe()) + ":",
                         List.of(Tree.leaf(style.strong("kubectl redtier approve " + cluster.name() + " " + approval.id()
                                 + " -n " + cluster.namespace())))))
                 .toList();

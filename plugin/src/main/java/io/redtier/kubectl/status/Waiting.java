@@ -6,6 +6,7 @@ import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.Reason.Actor;
+import io.redtier.crds.rediscluster.ApprovalSentence;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,12 +39,18 @@ public record Waiting(String on, String reason, String message, List<Approval> a
         for (Condition condition : Optional.ofNullable(status.getConditions()).orElse(List.of())) {
             String message = message(status, condition);
             if (isTrouble(condition) && told.add(message)) {
-                List<Approval> approvals = Approval.in(message);
+                List<Approval> approvals = Approval.of(status, condition.getReason(), message);
                 all.add(new Waiting(
                         on(condition, !approvals.isEmpty()),
                         condition.getReason(),
-                        Approval.without(message),
+                        ApprovalSentence.removeFrom(message),
                         approvals));
+            }
+        }
+        // A condition reports only its most urgent problem.
+        for (Approval approval : Approval.listedIn(status)) {
+            if (all.stream().noneMatch(one -> one.approvals.contains(approval))) {
+                all.add(new Waiting(PERSON, approval.reason(), "a step needs your approval", List.of(approval)));
             }
         }
         return all.stream()

@@ -8,7 +8,6 @@ import io.redtier.operator.migration.audit.SettingDifference.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /** Compares the settings of a RedisCluster with those of its source. Pure; immutable. */
 public final class SettingsComparison {
@@ -47,9 +46,9 @@ public final class SettingsComparison {
     /**
      * Returns the condition {@code SettingsMatch}. Its first sentence states the risk.
      *
-     * @param pendingApproval the command that approves the {@link #weaknesses}; empty if they need no further approval
+     * @param needsApproval whether the {@link #weaknesses} still need an approval
      */
-    public StatusCondition condition(Optional<String> pendingApproval) {
+    public StatusCondition condition(boolean needsApproval) {
         List<String> sentences = new ArrayList<>();
         sentences.add(summary());
         if (!differences.isEmpty()) {
@@ -65,8 +64,7 @@ public final class SettingsComparison {
             sentences.add("Compare these yourself, because the source does not show them with CONFIG GET: "
                     + String.join(", ", hidden));
         }
-        if (pendingApproval.isPresent()) {
-            sentences.add("To accept the weaker settings: " + pendingApproval.get());
+        if (needsApproval) {
             return SettingsMatch.SETTINGS_NEED_APPROVAL.with(String.join(". ", sentences));
         }
         String message = String.join(". ", sentences);

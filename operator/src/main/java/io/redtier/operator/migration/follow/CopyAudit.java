@@ -17,7 +17,9 @@ import io.redtier.operator.migration.audit.CopyMemory;
 import io.redtier.operator.migration.audit.NodeReading;
 import io.redtier.operator.migration.audit.ServerSettings;
 import io.redtier.operator.migration.audit.SettingsComparison;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.time.Clock;
@@ -115,7 +117,7 @@ final class CopyAudit implements PromotionGate {
     }
 
     private Stream<StatusCondition> ofSettings() {
-        return comparison().map(found -> found.condition(pendingApproval(found.weaknesses()))).stream();
+        return comparison().map(this::condition).stream();
     }
 
     private Optional<SettingsComparison> comparison() {
@@ -127,11 +129,12 @@ final class CopyAudit implements PromotionGate {
                         ClusterSpec.isSharded(cluster)));
     }
 
-    private Optional<String> pendingApproval(List<String> weaknesses) {
+    private StatusCondition condition(SettingsComparison comparison) {
+        List<String> weaknesses = comparison.weaknesses();
         ApprovalRequest request = request(weaknesses);
         return approvedSettings.containsAll(approvalIds(weaknesses)) || request.isTaken(ClusterSpec.approved(cluster))
-                ? Optional.empty()
-                : Optional.of(ClusterSpec.approvalCommand(cluster, request.id()));
+                ? comparison.condition(false)
+                : ApprovalOffers.condition(comparison.condition(true), cluster, request);
     }
 
     /** Each weakness is stored separately, so that fixing one of them does not withdraw the approval of the others. */
@@ -140,8 +143,11 @@ final class CopyAudit implements PromotionGate {
     }
 
     private ApprovalRequest request(List<String> weaknesses) {
-        return ApprovalRequest.of(
-                "settings " + cluster.getMetadata().getUid() + " " + String.join(",", weaknesses), "");
+        return new ApprovalRequest(
+                ApprovalKind.AcceptWeakerSettings,
+                ApprovalRequest.idOf("settings " + cluster.getMetadata().getUid() + " " + String.join(",", weaknesses)),
+                "accept the weaker settings",
+                "keys that the source would keep, in a later eviction or failure");
     }
 
     private static CopyMemory.Container container(Pod pod) {

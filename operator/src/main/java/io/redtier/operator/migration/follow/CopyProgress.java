@@ -6,7 +6,9 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.crds.rediscluster.SourceStatus;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.relay.api.RelayStatus;
 import io.redtier.relay.api.RelayStatus.LinkStatus;
@@ -80,11 +82,7 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
         if (problem.isPresent()) {
             status.setPhase(SourcePhase.Interrupted);
             return new CopyProgress(
-                    status,
-                    SourceFollowing.TYPE
-                            .reason(problem.get().reason().name())
-                            .orElseThrow()
-                            .with(message(problem.get(), cluster)));
+                    status, condition(problem.get(), cluster));
         }
         if (streaming
                 && followers.size() == shards.size()
@@ -140,11 +138,18 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
                         Math.max(0, Duration.between(Instant.parse(at), now).toSeconds())));
     }
 
-    private static String message(Problem problem, RedisCluster cluster) {
-        return problem.approval() == null
-                ? problem.message()
-                : problem.message() + ". To replace the copy: "
-                        + ClusterSpec.approvalCommand(cluster, problem.approval());
+    private static StatusCondition condition(Problem problem, RedisCluster cluster) {
+        StatusCondition finding =
+                SourceFollowing.TYPE.reason(problem.reason().name()).orElseThrow().with(problem.message());
+        if (problem.approval() == null) {
+            return finding;
+        }
+        ApprovalRequest request = new ApprovalRequest(
+                ApprovalKind.ReplaceCopy,
+                problem.approval(),
+                "replace the copy",
+                "any data that the copy has and the source lacks");
+        return ApprovalOffers.condition(finding, cluster, request);
     }
 
     static String seconds(Instant time) {

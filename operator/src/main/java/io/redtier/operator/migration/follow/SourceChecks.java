@@ -12,7 +12,9 @@ import io.redtier.operator.migration.Migration;
 import io.redtier.operator.migration.SourceCheck;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
@@ -104,12 +106,17 @@ final class SourceChecks {
                 .map(NodeView::pod)
                 .collect(Collectors.joining(", "));
         ApprovalRequest erase =
-                ApprovalRequest.of("overwrite " + cluster.getMetadata().getUid(), "");
+                new ApprovalRequest(
+                ApprovalKind.OverwriteTarget,
+                ApprovalRequest.idOf("overwrite " + cluster.getMetadata().getUid()),
+                "erase them",
+                "all keys on " + holders);
         if (holders.isEmpty() || erase.isTaken(ClusterSpec.approved(cluster))) {
             return Optional.empty();
         }
-        return Optional.of(SourceCompatible.TARGET_NOT_EMPTY.with(
+        StatusCondition finding = SourceCompatible.TARGET_NOT_EMPTY.with(
                 "the copy would erase the keys on " + holders + ". To keep them, delete the RedisCluster and create it"
-                        + " without spec.source. To erase them: " + ClusterSpec.approvalCommand(cluster, erase.id())));
+                        + " without spec.source");
+        return Optional.of(ApprovalOffers.condition(finding, cluster, erase));
     }
 }

@@ -10,9 +10,11 @@ import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RedisContainer;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sizing.ForkRoom;
@@ -34,8 +36,7 @@ public final class FirstReplicas {
 
         /** @param resize why Kubernetes does not resize the pods; empty if nothing prevents that */
         public BlockingError describe(Optional<BlockingError> resize) {
-            ApprovalRequest approval = approval(cluster);
-            return new BlockingError(
+            return ApprovalOffers.error(
                     resizing && resize.isEmpty() ? progress(cluster) : ConfigurationApplied.MEMORY_NEEDS_APPROVAL,
                     "no replica is added, because the memory limit of " + String.join(", ", pods)
                             + " has no room for a fork. "
@@ -43,8 +44,9 @@ public final class FirstReplicas {
                                     .orElse(
                                             resizing
                                                     ? "The operator waits for the resize"
-                                                    : "Raise spec.resources.limits.memory to 2.5 times the used memory")
-                            + ". To " + approval.what() + ": " + ClusterSpec.approvalCommand(cluster, approval.id()));
+                                                    : "Raise spec.resources.limits.memory to 2.5 times the used memory"),
+                    cluster,
+                    approval(cluster));
         }
     }
 
@@ -87,8 +89,11 @@ public final class FirstReplicas {
     }
 
     private static ApprovalRequest approval(RedisCluster cluster) {
-        return ApprovalRequest.of(
-                "fork without room " + Rollout.edit(cluster), "add replicas and risk an OOM kill of the only copy");
+        return new ApprovalRequest(
+                ApprovalKind.ForkWithoutRoom,
+                ApprovalRequest.idOf("fork without room " + Rollout.edit(cluster)),
+                "add replicas and risk an OOM kill of the only copy",
+                "the data that is only in memory, if Redis is OOM-killed");
     }
 
     private static Reason progress(RedisCluster cluster) {

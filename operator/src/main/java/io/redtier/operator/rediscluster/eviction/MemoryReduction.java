@@ -3,8 +3,10 @@ package io.redtier.operator.rediscluster.eviction;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
@@ -53,17 +55,22 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
             return Optional.empty();
         }
         ApprovalRequest approval =
-                ApprovalRequest.of("lower maxmemory " + Rollout.edit(cluster), "lower maxmemory anyway");
+                new ApprovalRequest(
+                ApprovalKind.LowerMaxMemory,
+                ApprovalRequest.idOf("lower maxmemory " + Rollout.edit(cluster)),
+                "lower maxmemory anyway",
+                evicts() ? "the keys that Redis evicts to fit the new maxmemory" : "");
         String finding = full.isEmpty()
                 ? "the memory use of " + String.join(", ", unobserved) + " is unknown"
                 : "the data of " + String.join(", ", full) + " exceeds the new maxmemory";
         return harm(policies)
                 .filter(any -> !approval.isTaken(ClusterSpec.approved(cluster)))
-                .map(harm -> new BlockingError(
+                .map(harm -> ApprovalOffers.error(
                         ConfigurationApplied.MEMORY_NEEDS_APPROVAL,
                         finding + ", so Redis " + harm + ". Until then, only the users of this generation are applied."
-                                + " Undo the change or delete keys. To " + approval.what() + ": "
-                                + ClusterSpec.approvalCommand(cluster, approval.id())));
+                                + " Undo the change or delete keys",
+                        cluster,
+                        approval));
     }
 
     private Optional<String> harm(Supplier<OptionalLong> policies) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.compiler.requests.FailoverRequest;
+import io.redtier.crds.rediscluster.ApprovalSentence;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;
@@ -30,7 +31,7 @@ import java.util.SortedMap;
 public final class ClusterSpec {
 
     /** On a RedisCluster: the id of the approval request that a person approves. */
-    public static final String APPROVE = "redtier.io/approve";
+    public static final String APPROVE = ApprovalSentence.ANNOTATION;
 
     private ClusterSpec() {}
 
@@ -246,9 +247,5 @@ public final class ClusterSpec {
                 !hasSentinels || !Boolean.FALSE.equals(sentinel.getConfirmPrimaryAutomatically()));
     }
 
-    /** Returns the command that approves the request with this ID. */
-    public static String approvalCommand(RedisCluster cluster, String id) {
-        return "kubectl annotate rdc " + cluster.getMetadata().getName() + " -n "
-                + cluster.getMetadata().getNamespace() + " --overwrite " + APPROVE + "=" + id;
-    }
+    
 }

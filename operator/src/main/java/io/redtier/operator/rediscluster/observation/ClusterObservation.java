@@ -190,6 +190,10 @@ public record ClusterObservation(
         return with(plan.steps(), later, Optional.of(approval));
     }
 
+    ClusterObservation with(Plan newPlan) {
+        return new ClusterObservation(nodes, newPlan, health, topology, sentinels, later, approvalNeeded, copy);
+    }
+
     ClusterObservation with(SourceCopy newCopy) {
         return with(plan.steps(), later, approvalNeeded, Optional.of(newCopy));
     }
@@ -202,7 +206,7 @@ public record ClusterObservation(
             List<Step> steps, List<Step> newLater, Optional<Problem> newApproval, Optional<SourceCopy> newCopy) {
         return new ClusterObservation(
                 nodes,
-                new Plan(plan.primary(), steps, plan.problems(), plan.epoch()),
+                new Plan(plan.primary(), steps, plan.problems(), plan.epoch(), plan.approved()),
                 health,
                 topology,
                 sentinels,
@@ -286,8 +290,10 @@ public record ClusterObservation(
 
     /** @param dataReplicas number of data pods that the StatefulSet is to have so far; 0 while there is none */
     public static ClusterObservation of(RedisCluster cluster, ClusterView view, int dataReplicas) {
-        return Following.hasCopy(cluster)
-                ? FollowerObservation.of(cluster, view, dataReplicas)
-                : PrimaryObservation.withPrimary(cluster, view, dataReplicas);
+        return ApprovalUse.observe(
+                cluster,
+                subject -> Following.hasCopy(subject)
+                        ? FollowerObservation.of(subject, view, dataReplicas)
+                        : PrimaryObservation.withPrimary(subject, view, dataReplicas));
     }
 }

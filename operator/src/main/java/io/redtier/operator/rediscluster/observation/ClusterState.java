@@ -98,6 +98,13 @@ public record ClusterState(
                 rolloutHealth);
     }
 
+    /** Returns the same state with other problems in its plan. */
+    public ClusterState withProblems(List<Plan.Problem> problems) {
+        Plan plan = new Plan(plan().primary(), plan().steps(), problems, plan().epoch(), plan().approved());
+        return new ClusterState(
+                error, rollout, observation.with(plan), readyPods, failure, barrier, faults, rolloutHealth);
+    }
+
     public List<NodeView> nodes() {
         return observation.nodes();
     }

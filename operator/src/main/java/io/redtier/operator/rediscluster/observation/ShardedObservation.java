@@ -30,6 +30,11 @@ public final class ShardedObservation {
      * @param needsCopies whether replicas that there are stay until primaries have been replaced
      */
     public static ClusterObservation of(RedisCluster cluster, ShardsView view, int dataReplicas, boolean needsCopies) {
+        return ApprovalUse.observe(cluster, subject -> observe(subject, view, dataReplicas, needsCopies));
+    }
+
+    private static ClusterObservation observe(
+            RedisCluster cluster, ShardsView view, int dataReplicas, boolean needsCopies) {
         if (Following.hasCopy(cluster)) {
             return ShardedCopyObservation.of(cluster, view, dataReplicas);
         }

@@ -5,6 +5,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.DataVolumes.DeletedClaim;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
@@ -39,9 +40,11 @@ public final class VolumeReplacement {
         }
 
         ApprovalRequest approval() {
-            return ApprovalRequest.of(
-                    "restart with an empty volume " + node.uid() + " " + claim.uid(),
-                    "restart " + node.pod() + " with an empty volume and lose the data that only it holds");
+            return new ApprovalRequest(
+                ApprovalKind.RestartWithEmptyVolume,
+                ApprovalRequest.idOf("restart with an empty volume " + node.uid() + " " + claim.uid()),
+                "restart " + node.pod() + " with an empty volume and lose the data that only it holds",
+                "any data that exists only on " + node.pod());
         }
     }
 

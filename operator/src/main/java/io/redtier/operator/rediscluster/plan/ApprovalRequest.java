@@ -11,27 +11,43 @@ import java.util.stream.Collectors;
  * @param id stands for the step and for the very nodes and data that it concerns, so that an approval is valid for
  *     nothing else, and for nothing at all once it was used or anything has changed
  * @param what it is, as "make shop-1 the primary; ..."
+ * @param discards the data that the step may lose; empty if it loses none
+ * @param mayBeUndone whether an unreachable Redis node can undo the step, and the writes after it, when it returns
  */
-public record ApprovalRequest(String id, String what) {
+public record ApprovalRequest(ApprovalKind kind, String id, String what, String discards, boolean mayBeUndone) {
 
     private static final int LENGTH = 10;
 
-    /** @param concerned every node whose data decides */
-    public static ApprovalRequest of(String act, NodeView subject, Collection<NodeView> concerned, String what) {
-        return of(
-                act + " " + subject.uid() + " "
-                        + concerned.stream()
-                                .map(node -> node.uid() + "=" + node.data().replicationId())
-                                .sorted()
-                                .collect(Collectors.joining(" ")),
-                what);
+    /** Creates a request for a step that no Redis node can undo. */
+    public ApprovalRequest(ApprovalKind kind, String id, String what, String discards) {
+        this(kind, id, what, discards, false);
     }
 
-    /** @param subject everything that an approval depends on, however much else changes */
-    public static ApprovalRequest of(String subject, String what) {
+    /** Creates a request whose description ends with the loss. */
+    public static ApprovalRequest losing(ApprovalKind kind, String id, String step, String discards) {
+        return new ApprovalRequest(kind, id, step + "; " + discards + " will be lost", discards);
+    }
+
+    /** Returns the ID of a step that depends on the data of the {@code concerned} nodes. */
+    public static String idOf(String act, NodeView subject, Collection<NodeView> concerned) {
+        return idOf(act + " " + subject.uid() + " "
+                + concerned.stream()
+                        .map(node -> node.uid() + "=" + node.data().replicationId())
+                        .sorted()
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Returns the ID of a step that depends only on {@code subject}. */
+    public static String idOf(String subject) {
         String digest =
                 UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
-        return new ApprovalRequest(digest.replace("-", "").substring(0, LENGTH), what);
+        return digest.replace("-", "").substring(0, LENGTH);
+    }
+
+    /** Returns the same request, with the warning that the step is undone if {@code event} happens. */
+    public ApprovalRequest undoneIf(String event) {
+        return new ApprovalRequest(
+                kind, id, what + "; this step can be undone, with the writes after it, if " + event, discards, true);
     }
 
     /** Whether it is what a person has allowed by {@code approved}. */

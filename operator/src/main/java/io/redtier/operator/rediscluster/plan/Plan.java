@@ -11,8 +11,19 @@ import java.util.Optional;
  * @param steps in the order in which they are to be carried out; empty when there is nothing to do
  * @param problems what keeps the topology from being healthy and is not repaired by the steps
  * @param epoch what the status is to record about the primary; empty if the present record is to stay
+ * @param approved whether the plan uses the approval in the annotation; set by the observation, not by the planners
  */
-public record Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems, Optional<PrimaryEpoch> epoch) {
+public record Plan(
+        Optional<NodeView> primary,
+        List<Step> steps,
+        List<Problem> problems,
+        Optional<PrimaryEpoch> epoch,
+        boolean approved) {
+
+    /** Creates a plan that is not known to use an approval. */
+    public Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems, Optional<PrimaryEpoch> epoch) {
+        this(primary, steps, problems, epoch, false);
+    }
 
     /** Creates a plan that records no epoch. */
     public Plan(Optional<NodeView> primary, List<Step> steps, List<Problem> problems) {

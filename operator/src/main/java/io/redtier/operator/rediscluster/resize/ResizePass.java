@@ -262,13 +262,14 @@ final class ResizePass {
                                 + "). Redis keeps running. " + remedy));
         String names = String.join(", ", needingApproval.keySet());
         String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";
+        String discards = ClusterSpec.isPersistent(subject.cluster()) ? "" : "all keys on " + names;
         Optional<Problem> approval = needingApproval.values().stream()
                 .findFirst()
                 .map(room -> new Problem(
                         ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                         room + " no other Redis node has the data of " + names,
                         List.of(subject.approvals()
-                                .request(subject.rolling().template(), "replace " + names + " and " + cost))));
+                                .request(subject.rolling().template(), "replace " + names + " and " + cost, discards))));
         return new ResizeResult(Set.copyOf(kept), pending, approval);
     }
 }

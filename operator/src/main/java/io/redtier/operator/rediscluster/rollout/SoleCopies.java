@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.rollout;
 
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
@@ -30,17 +31,17 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
      * Whether a person allows that pods are replaced by ones of this template though nobody has a copy of their data.
      */
     public boolean isApproved(String template) {
-        return approval(edit, template, "").isTaken(approved);
+        return id(template).equals(approved);
     }
 
     /** Returns the request that {@link #isApproved} checks, with its description. */
-    public ApprovalRequest request(String template, String what) {
-        return approval(edit, template, what);
+    public ApprovalRequest request(String template, String what, String discards) {
+        return new ApprovalRequest(ApprovalKind.RestartWithoutCopy, id(template), what, discards);
     }
 
     /** One approval for all of them, which is valid for as long as it takes to replace them one by one. */
-    static ApprovalRequest approval(String edit, String template, String what) {
-        return ApprovalRequest.of("restart without a copy " + edit + " " + template, what);
+    private String id(String template) {
+        return ApprovalRequest.idOf("restart without a copy " + edit + " " + template);
     }
 
     /** How to go on where replicas that are to go in the end can't take anybody's place. */
@@ -48,11 +49,11 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
         return new Problem(
                 ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                 "excess replicas are kept until all other pods run with the new template",
-                List.of(approval(
-                        edit,
+                List.of(request(
                         template,
                         "remove them now and restart their primaries without a copy, "
-                                + "losing the data that is only in memory")));
+                                + "losing the data that is only in memory",
+                        "the data that is only in the memory of the primaries")));
     }
 
     /** Why {@code pods} are not replaced. */
@@ -65,6 +66,6 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                 "these pods are not restarted with the new template, because their "
                         + "memory holds the only copy of their data: " + held + ". " + wayOut,
-                List.of(approval(edit, template, "restart " + names + " anyway and lose that data")));
+                List.of(request(template, "restart " + names + " anyway and lose that data", "the data that is only in the memory of " + names)));
     }
 }

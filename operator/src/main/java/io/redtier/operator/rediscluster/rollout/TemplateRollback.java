@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.runtime.protocol.Sha256;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +52,12 @@ public final class TemplateRollback {
      * @param id what a person approves to have it tried once more
      * @param failure what went wrong
      */
-    public record Refusal(String id, String failure) {}
+    public record Refusal(String id, String failure) {
+
+        public ApprovalRequest retry() {
+            return new ApprovalRequest(ApprovalKind.RetryRollout, id, "retry the same change", "");
+        }
+    }
 
     /** The refusal that is in force on {@code set}; empty when there is none. */
     public static Optional<Refusal> refusal(StatefulSet set, String approved) {

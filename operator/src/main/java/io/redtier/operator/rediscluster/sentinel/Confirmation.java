@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.PartitionStep.Confirm;
@@ -125,11 +126,11 @@ final class Confirmation {
         String losers = String.join(
                 ", ",
                 Stream.concat(cutOff.redis().stream(), successors.stream()).toList());
-        return ApprovalRequest.of(
-                "confirm " + primary.uid() + "=" + primary.data().replicationId() + " " + losers + " "
-                        + new Epochs(view).latest(),
-                "confirm " + primary.pod() + " as the primary; any data that exists only on " + losers
-                        + " will be lost");
+        return ApprovalRequest.losing(
+                ApprovalKind.ConfirmPrimary,
+                ApprovalRequest.idOf("confirm " + primary.uid() + "=" + primary.data().replicationId() + " " + losers + " " + new Epochs(view).latest()),
+                "confirm " + primary.pod() + " as the primary",
+                "any data that exists only on " + losers);
     }
 
     private String unreachable() {

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.FollowRelay;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -156,8 +157,11 @@ public record FollowerPlanner(ClusterView view, TopologySpec spec, Optional<Stri
     }
 
     private static ApprovalRequest erasure(NodeView node) {
-        return ApprovalRequest.of(
-                "follow", node, List.of(node), "let " + node.pod() + " follow the source; its own writes will be lost");
+        return new ApprovalRequest(
+                ApprovalKind.FollowSource,
+                ApprovalRequest.idOf("follow", node, List.of(node)),
+                "let " + node.pod() + " follow the source; its own writes will be lost",
+                "the writes that " + node.pod() + " accepted");
     }
 
     private List<Step> labels(NodeView follower) {

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.PartitionStep.Confirm;
@@ -122,11 +123,11 @@ public final class Planner {
         if (node == primary || node.terminating() || node.replicates(primary)) {
             return;
         }
-        ApprovalRequest erase = ApprovalRequest.of(
-                "attach",
-                node,
-                List.of(node, primary),
-                "let " + node.pod() + " replicate from the empty primary " + primary.pod() + "; its keys will be lost");
+        ApprovalRequest erase = new ApprovalRequest(
+                ApprovalKind.ReplicateEmptyPrimary,
+                ApprovalRequest.idOf("attach", node, List.of(node, primary)),
+                "let " + node.pod() + " replicate from the empty primary " + primary.pod() + "; its keys will be lost",
+                "all keys on " + node.pod());
         if (node.data().keys() > 0 && primary.isBlank() && !erase.isTaken(spec.approved())) {
             problems.add(new Problem(
                     Degraded.DATA_AT_RISK,
@@ -158,12 +159,11 @@ public final class Planner {
     }
 
     private void demoteIfApproved(NodeView node, NodeView primary) {
-        ApprovalRequest demote = ApprovalRequest.of(
-                "demote",
-                node,
-                List.of(node, primary),
-                "let " + node.pod() + " replicate from " + primary.pod() + "; any data that exists only on "
-                        + node.pod() + " will be lost");
+        ApprovalRequest demote = ApprovalRequest.losing(
+                ApprovalKind.DemotePrimary,
+                ApprovalRequest.idOf("demote", node, List.of(node, primary)),
+                "let " + node.pod() + " replicate from " + primary.pod(),
+                "any data that exists only on " + node.pod());
         if (demote.isTaken(spec.approved())) {
             steps.add(new Replicate(node, primary, demote.reason()));
         } else {

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
@@ -230,12 +231,11 @@ final class PrimaryChoice {
                     .filter(other -> other != node)
                     .map(NodeView::pod)
                     .collect(Collectors.joining(", "));
-            ApprovalRequest approval = ApprovalRequest.of(
-                    "lead",
-                    node,
-                    concerned,
-                    "make " + node.describeData() + " the primary; any data that exists only on " + others
-                            + " will be lost");
+            ApprovalRequest approval = ApprovalRequest.losing(
+                ApprovalKind.ElectPrimary,
+                ApprovalRequest.idOf("lead", node, concerned),
+                "make " + node.describeData() + " the primary",
+                "any data that exists only on " + others);
             if (approval.isTaken(spec.approved())) {
                 return new Elected(node, approval.reason());
             }

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
@@ -96,12 +97,11 @@ final class SentinelPlanner {
     private ApprovalRequest agreement() {
         List<NodeView> concerned = new ArrayList<>(rivals);
         concerned.add(primary);
-        return ApprovalRequest.of(
-                "watch",
-                primary,
-                concerned,
-                "make all sentinels monitor " + primary.pod() + "; any data that exists only on "
-                        + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")) + " will be lost");
+        return ApprovalRequest.losing(
+                ApprovalKind.MonitorPrimary,
+                ApprovalRequest.idOf("watch", primary, concerned),
+                "make all sentinels monitor " + primary.pod(),
+                "any data that exists only on " + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")));
     }
 
     private Optional<String> whyMonitor(SentinelView sentinel) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.List;
@@ -13,21 +14,20 @@ final class ApprovalRequests {
 
     /** To erase a node without a shard, so that it can join one. */
     static ApprovalRequest erase(ShardNode node) {
-        return ApprovalRequest.of(
-                "erase " + node.id(),
-                node.node(),
-                List.of(node.node()),
-                "erase " + node.pod() + " and reset it; its "
-                        + node.node().data().keys() + " keys will be lost");
+        return new ApprovalRequest(
+                ApprovalKind.EraseNode,
+                ApprovalRequest.idOf("erase " + node.id(), node.node(), List.of(node.node())),
+                "erase " + node.pod() + " and reset it; its " + node.node().data().keys() + " keys will be lost",
+                "all keys on " + node.pod());
     }
 
     /** To have all nodes forget one that is no pod of the RedisCluster. */
     static ApprovalRequest forget(ClusterNodesEntry foreigner, List<ShardNode> nodes) {
-        return ApprovalRequest.of(
-                "forget " + foreigner.id(),
-                nodes.get(0).node(),
-                views(nodes),
-                "make all Redis nodes forget the node at " + foreigner.ip());
+        return new ApprovalRequest(
+                ApprovalKind.ForgetNode,
+                ApprovalRequest.idOf("forget " + foreigner.id(), nodes.get(0).node(), views(nodes)),
+                "make all Redis nodes forget the node at " + foreigner.ip(),
+                "any data that exists only on the node at " + foreigner.ip());
     }
 
     /**
@@ -38,27 +38,25 @@ final class ApprovalRequests {
     static ApprovalRequest letGo(List<ShardNode> unseen, List<ShardNode> all) {
         // It has to hold for as long as it takes, in which replicas may be promoted: their data do not count.
         String pods = all.stream().map(node -> node.node().uid()).collect(Collectors.joining(" "));
-        return ApprovalRequest.of(
-                "let go " + names(unseen) + " of " + pods,
-                unseen.get(0).node(),
-                List.of(),
-                "remove " + names(unseen) + " without checking their data; their volumes are kept");
+        return new ApprovalRequest(
+                ApprovalKind.RemoveUnreachablePods,
+                ApprovalRequest.idOf("let go " + names(unseen) + " of " + pods, unseen.get(0).node(), List.of()),
+                "remove " + names(unseen) + " without checking their data; their volumes are kept",
+                "any data that exists only on " + names(unseen));
     }
 
     /** To fail over to a replica although others may hold more. */
     static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen) {
-        return ApprovalRequest.of(
-                "takeover " + slots,
-                replica.node(),
-                concerned(replica, unseen),
-                "let " + replica.node().describeData() + " take over slots " + slots
-                        + "; any data in these slots that exists only on " + names(unseen) + " will be lost");
+        return ApprovalRequest.losing(
+                ApprovalKind.TakeOverSlots,
+                ApprovalRequest.idOf("takeover " + slots, replica.node(), concerned(replica, unseen)),
+                "let " + replica.node().describeData() + " take over slots " + slots,
+                "any data in these slots that exists only on " + names(unseen));
     }
 
     /** Returns the same request, with a warning if another replica may have been promoted behind a partition. */
     static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
-        ApprovalRequest request = takeover(replica, slots, unseen);
-        return new ApprovalRequest(request.id(), request.what() + rival(slots, ownership));
+        return withRival(takeover(replica, slots, unseen), slots, ownership);
     }
 
     /**
@@ -71,36 +69,32 @@ final class ApprovalRequests {
                 ? "; if an unreachable replica has replaced " + owner.pod()
                         + ", one of the two also loses its recent writes to slots " + shard.slots()
                 : "";
-        return ApprovalRequest.of(
-                "give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()),
-                owner.node(),
-                concerned(owner, unseen),
-                "give slots " + slots + " to " + owner.pod() + " without data; any data in these slots on "
-                        + names(unseen) + " will be lost" + overruled + rival(slots, ownership));
+        String lost = "any data in these slots on " + names(unseen);
+        ApprovalRequest request = new ApprovalRequest(
+                ApprovalKind.AssignEmptySlots,
+                ApprovalRequest.idOf("give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()), owner.node(), concerned(owner, unseen)),
+                "give slots " + slots + " to " + owner.pod() + " without data; " + lost + " will be lost" + overruled,
+                lost + overruled);
+        return withRival(request, slots, ownership);
     }
 
     /** Redis keeps the claim with the higher config epoch, and no command raises that epoch by more than one. */
-    private static String rival(Slots slots, SlotOwnership ownership) {
+    private static ApprovalRequest withRival(ApprovalRequest request, Slots slots, SlotOwnership ownership) {
         if (ownership.unassigned().intersects(slots)) {
-            return "; this step can be undone, with the writes after it, if an unreachable Redis node owns these slots"
-                    + " and returns";
+            return request.undoneIf("an unreachable Redis node owns these slots and returns");
         }
         boolean possible = ownership.ownedByAbsent().entrySet().stream()
                 .anyMatch(owner -> owner.getValue().intersects(slots) && ownership.hasAbsentReplica(owner.getKey()));
-        return possible
-                ? "; this step can be undone, with the writes after it, if an unreachable replica was promoted in the"
-                        + " meantime and returns"
-                : "";
+        return possible ? request.undoneIf("an unreachable replica was promoted in the meantime and returns") : request;
     }
 
     /** To give slots that belong to nobody to a node that holds keys of them. */
     static ApprovalRequest own(ShardNode keeper, Slots slots) {
-        return ApprovalRequest.of(
-                "own " + slots,
-                keeper.node(),
-                List.of(keeper.node()),
-                "give slots " + slots + " to " + keeper.pod() + " with the "
-                        + keeper.node().data().keys() + " keys that it holds");
+        return new ApprovalRequest(
+                ApprovalKind.AssignSlotsWithKeys,
+                ApprovalRequest.idOf("own " + slots, keeper.node(), List.of(keeper.node())),
+                "give slots " + slots + " to " + keeper.pod() + " with the " + keeper.node().data().keys() + " keys that it holds",
+                "any data in these slots that " + keeper.pod() + " lacks");
     }
 
     private static List<NodeView> concerned(ShardNode subject, List<ShardNode> unseen) {

@@ -11,6 +11,7 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -177,13 +178,8 @@ public final class ClusterConditions {
     private static String withApprovals(Problem problem, RedisCluster cluster) {
         return problem.message()
                 + problem.approvals().stream()
-                        .map(approval -> ". To " + approval.what() + ": " + approval(cluster, approval.id()))
+                        .map(approval -> ApprovalOffers.sentence(cluster, approval))
                         .collect(Collectors.joining());
-    }
-
-    private static String approval(RedisCluster cluster, String id) {
-        return "kubectl annotate rdc " + cluster.getMetadata().getName() + " -n "
-                + cluster.getMetadata().getNamespace() + " --overwrite " + ClusterSpec.APPROVE + "=" + id;
     }
 
     /** Whether waiting can't help. */
@@ -273,8 +269,8 @@ public final class ClusterConditions {
     private static String rolledBack(RedisCluster cluster, Refusal refusal) {
         // Of a long message only the beginning and the last sentence are in the condition.
         return "rolled back: " + refusal.failure()
-                + ". The Redis pods run with the previous template. To retry the same change: "
-                + approval(cluster, refusal.id()) + ". Correct the spec (version, image, resources, config)";
+                + ". The Redis pods run with the previous template"
+                + ApprovalOffers.sentence(cluster, refusal.retry()) + ". Correct the spec (version, image, resources, config)";
     }
 
     /** Pods that the StatefulSet has not created: only its Events name a quota or a missing PriorityClass. */

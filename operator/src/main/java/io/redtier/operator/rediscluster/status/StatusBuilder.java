@@ -116,6 +116,7 @@ final class StatusBuilder {
         }
         status.setLastFailoverRequest(
                 SwitchoverRequests.fulfilled(cluster, found, now).orElse(null));
+        new ApprovalStatus(cluster, found, conditions).fill(status, now);
         status.setSelector(selector(cluster));
         status.setEndpoints(endpoints(cluster));
         status.setBinding(binding(cluster));
@@ -141,7 +142,7 @@ final class StatusBuilder {
         return Optional.ofNullable(cluster.getStatus())
                 .filter(before -> !found.takesWrites() && Ready.TYPE.isTrueIn(before.getConditions()))
                 .map(before ->
-                        notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, found, before), now));
+                        notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, StartGrace.withholdAll(found), before), now));
     }
 
     private static RedisClusterStatus notReady(

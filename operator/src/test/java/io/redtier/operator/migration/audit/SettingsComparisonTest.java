@@ -7,14 +7,12 @@ import io.redtier.operator.status.Brief;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsComparisonTest {
 
-    private static final String COMMAND = "kubectl annotate rdc shop -n shop --overwrite redtier.io/approve=0123456789";
     private static final String USUAL =
             "maxmemory=67108864;maxmemory-policy=noeviction;appendonly=no;appendfsync=everysec;save=;"
                     + "min-replicas-to-write=0;min-replicas-max-lag=10";
@@ -42,8 +40,8 @@ class SettingsComparisonTest {
         SettingsComparison comparison = compare(source, copy);
 
         assertThat(comparison.weaknesses()).hasSize(weaker ? 1 : 0);
-        assertThat(comparison.condition(Optional.empty()).reason()).isEqualTo("SettingsDiffer");
-        assertThat(comparison.condition(Optional.empty()).message()).contains("spec." + line);
+        assertThat(comparison.condition(false).reason()).isEqualTo("SettingsDiffer");
+        assertThat(comparison.condition(false).message()).contains("spec." + line);
     }
 
     @ParameterizedTest
@@ -61,16 +59,16 @@ class SettingsComparisonTest {
             client-output-buffer-limit=normal 0 0 0 slave 1 1 1 | client-output-buffer-limit=normal 0 0 0 replica 2 2 2
             """)
     void ignoresFencesNotationAndWhatIsStrongerOnTheCopy(String source, String copy) {
-        assertThat(compare(source, copy).condition(Optional.empty()).reason()).isEqualTo("NoDifference");
+        assertThat(compare(source, copy).condition(false).reason()).isEqualTo("NoDifference");
     }
 
     @Test
     void theShortMessageKeepsBothRisksAndTheApproval() {
         StatusCondition condition =
-                compare("appendonly=yes", "maxmemory-policy=allkeys-lru").condition(Optional.of(COMMAND));
+                compare("appendonly=yes", "maxmemory-policy=allkeys-lru").condition(true);
 
         assertThat(condition.reason()).isEqualTo("SettingsNeedApproval");
-        assertThat(Brief.of(condition.message())).contains("can evict keys", "less durable", COMMAND);
+        assertThat(Brief.of(condition.message())).contains("can evict keys", "less durable");
     }
 
     @Test
@@ -81,7 +79,7 @@ class SettingsComparisonTest {
         assertThat(new SettingsComparison(source, List.of(settings("")), false).weaknesses())
                 .containsExactly("appendonly \"no\" instead of \"yes\"");
         StatusCondition rest =
-                new SettingsComparison(source, List.of(settings("appendonly=yes")), false).condition(Optional.empty());
+                new SettingsComparison(source, List.of(settings("appendonly=yes")), false).condition(false);
         assertThat(rest.reason()).isEqualTo("NotCompared");
         assertThat(rest.message()).contains("CONFIG GET: save, appendfsync").doesNotContain("maxmemory-policy");
     }
