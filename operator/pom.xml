@@ -203,7 +203,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Integration tests run the backup tool and the relay from the sidecar's image. -->
+      <!-- Integration tests run the backup tool and the relay from the sidecar's image, and the plugin. -->
       <id>with-sidecar</id>
       <activation>
         <property>
@@ -211,10 +211,23 @@
         </property>
       </activation>
       <dependencies>
-        <!-- Not on the class path: tests run what that module packages. -->
+        <!-- Not on the class path: tests run what these modules package. -->
         <dependency>
           <groupId>io.redtier</groupId>
           <artifactId>redtier-sidecar-image</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.redtier</groupId>
+          <artifactId>redtier-kubectl</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.kubectl.command.Program.Result;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for RedisClusters. The test plays the operator. */
 class CommandsMockTest extends CommandFixture {
@@ -105,15 +108,45 @@ class CommandsMockTest extends CommandFixture {
         assertThat(kubectl.run("approve", "shop").out()).isEqualTo("0a1b2c3d4e  erase it\n");
         assertThat(kubectl.run("approve", "shop", "ffff", "--yes").exitCode()).isEqualTo(4);
         assertThat(annotation("redtier.io/approve")).isNull();
-        assertThat(kubectl.run("approve", "shop", "0a1b2c3d4e", "--yes").exitCode())
-                .isZero();
-        assertThat(annotation("redtier.io/approve")).isEqualTo("0a1b2c3d4e");
         assertThat(kubectl.run("approve", "shop", "0a1b2c3d4e", "--yes", "--timeout=1s"))
                 .isEqualTo(
                         new Result(
                                 5,
                                 "",
-                                "error: the step is approved, but still pending; see: kubectl redtier status shop -n default\n"));
+                                "error: the annotation is set, but the operator has not accepted the approval yet; see: kubectl redtier status shop -n default\n"));
+        assertThat(annotation("redtier.io/approve")).isEqualTo("0a1b2c3d4e");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0a1b2c3d4e-1, , 0", "evict-3f2a90c4, , 0", "resync-3f2a90c4, , 0", "0a1b2c3d4e, ffffffffff, 3"})
+    void anOlderOperatorAcceptsAnApprovalByAskingNoMore(String id, String next, int exitCode) {
+        String asking = SHOP + """
+                - type: Degraded
+                  status: "True"
+                  reason: DataAtRisk
+                  lastTransitionTime: "2026-01-01T00:00:00Z"
+                  message: "To continue: kubectl annotate rdc shop -n default --overwrite redtier.io/approve=ID. Or wait"
+            """;
+        report(asking.replace("=ID", "=" + id), RedisCluster.class);
+
+        CompletableFuture<Result> result = kubectl.start("approve", "shop", id, "--yes");
+        Awaitility.await().atMost(PATIENCE).until(() -> result.isDone() || annotation("redtier.io/approve") != null);
+        report(next == null ? SHOP : asking.replace("=ID", "=" + next), RedisCluster.class);
+
+        assertThat(result.join().exitCode()).isEqualTo(exitCode);
+        assertThat(annotation("redtier.io/approve")).isEqualTo(id);
+    }
+
+    @Test
+    void showsAnApprovalThatNoConditionMentions() {
+        report(SHOP + """
+              pendingApprovals:
+              - {id: evict-1, reason: TooLarge, allows: restore anyway, discards: some keys}
+            """, RedisCluster.class);
+
+        assertThat(kubectl.run("approve", "shop").out()).isEqualTo("evict-1  restore anyway (discards some keys)\n");
+        assertThat(kubectl.run("status", "shop").out())
+                .contains("waits for you (TooLarge)", "kubectl redtier approve shop evict-1");
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.compiler.requests.FailoverRequest;
-import io.redtier.crds.rediscluster.ApprovalSentence;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;
@@ -31,7 +30,7 @@ import java.util.SortedMap;
 public final class ClusterSpec {
 
     /** On a RedisCluster: the id of the approval request that a person approves. */
-    public static final String APPROVE = ApprovalSentence.ANNOTATION;
+    public static final String APPROVE = "redtier.io/approve";
 
     private ClusterSpec() {}
 

@@ -3,7 +3,6 @@ package io.redtier.operator.migration.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.conditions.StatusCondition;
-import io.redtier.operator.status.Brief;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +62,12 @@ class SettingsComparisonTest {
     }
 
     @Test
-    void theShortMessageKeepsBothRisksAndTheApproval() {
+    void theRequestForApprovalNamesBothRisks() {
         StatusCondition condition =
                 compare("appendonly=yes", "maxmemory-policy=allkeys-lru").condition(true);
 
         assertThat(condition.reason()).isEqualTo("SettingsNeedApproval");
-        assertThat(Brief.of(condition.message())).contains("can evict keys", "less durable");
+        assertThat(condition.message()).contains("can evict keys", "less durable");
     }
 
     @Test

@@ -115,13 +115,13 @@ class CopyAuditTest {
         return audit;
     }
 
-    private static NodeReading node(ServerSettings settings, long countedMib, long processMib) {
+    static NodeReading node(ServerSettings settings, long countedMib, long processMib) {
         NodeReading.Link link = new NodeReading.Link("10.96.0.9", Optional.of("5"), true);
         return new NodeReading(
                 "shop-0", "p", link, 0, 0, false, new NodeReading.Memory(countedMib * MIB, processMib * MIB), settings);
     }
 
-    private static ServerSettings settings(String policy, String appendOnly) {
+    static ServerSettings settings(String policy, String appendOnly) {
         return new ServerSettings(
                 Map.of("maxmemory", String.valueOf(100 * MIB), "maxmemory-policy", policy, "appendonly", appendOnly));
     }

@@ -9,6 +9,7 @@ import io.redtier.testredis.ServerLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -44,7 +45,8 @@ final class Arena implements AutoCloseable {
                 .volumeRefresh(Duration.ofSeconds(1));
         ServerLine.images().ifPresent(settings::images);
         kubernetes = settings.start();
-        operator = new OperatorProcess(kubernetes);
+        // The random accidents approve during faults that last only seconds.
+        operator = new OperatorProcess(kubernetes, Map.of("REDTIER_REDISCLUSTER_START_GRACE", "0s"));
         await("the operator looks after RedisClusters").atMost(START).until(operator::hasStarted);
     }
 

@@ -11,7 +11,9 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RewriteRoom;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.status.PluginApprovals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +127,8 @@ class DamagedAofIT {
         assertThat(remedy).contains("delete the pod, but not if its PersistentVolumeClaim is being deleted");
         assertThat(file).hasBinaryContent(damaged);
 
-        approve(remedy.substring(remedy.lastIndexOf('=') + 1));
+        PluginApprovals.approveScript(directory, ApprovalKind.RepairFiles, cluster, POD, pods.log(POD));
+        pods.tellAddresses();
         AofHoles.restartAfterFailedStart(pods, POD);
         assertThatAllWritesExist();
         try (Stream<Path> files = Files.list(pods.volume(POD))) {

@@ -8,15 +8,15 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.sharding.Shard;
 import io.redtier.operator.rediscluster.sharding.SlotOwnership;
+import io.redtier.operator.rediscluster.status.PluginApprovals;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,13 +86,11 @@ class IncompletePrimaryIT {
 
     @Test
     @Slow
-    void whileTheOtherCopyIsMissingOnlyAnApprovalStartsIt() {
+    void whileTheOtherCopyIsMissingOnlyAnApprovalStartsIt() throws IOException {
         shards.pods.restartContainer(promoted);
         await("the container exits").atMost(Duration.ofMinutes(3)).until(() -> !shards.pods.isRunning(promoted));
         String log = shards.pods.log(promoted).strip();
-        shards.cluster
-                .getMetadata()
-                .setAnnotations(Map.of(ClusterSpec.APPROVE, log.substring(log.lastIndexOf('=') + 1)));
+        PluginApprovals.approveScript(directory, ApprovalKind.StartWithIncompleteFiles, shards.cluster, promoted, log);
 
         shards.pods.restartContainer(promoted);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** What is held back in mode Cluster is done when a person allows exactly that. */
 class ShardsApprovalTest {
 
-    private static ShardsSpec spec(int replicas, boolean persistent, String approved) {
+    static ShardsSpec spec(int replicas, boolean persistent, String approved) {
         return new ShardsSpec(3, replicas, 5000, persistent, false, approved);
     }
 
@@ -27,7 +27,7 @@ class ShardsApprovalTest {
         return model.as(spec(model.spec.replicas(), model.spec.persistent(), approval.id()));
     }
 
-    private static void heal(ModelCluster model) {
+    static void heal(ModelCluster model) {
         for (int round = 0; round < 8; round++) {
             ModelSteps steps = new ModelSteps(model, ModelSteps.NEVER_KILLED);
             ShardsPlanner.plan(model.view(), model.spec).steps().forEach(steps::execute);
@@ -35,7 +35,7 @@ class ShardsApprovalTest {
         }
     }
 
-    private static ModelCluster formed(int replicas, boolean persistent) {
+    static ModelCluster formed(int replicas, boolean persistent) {
         ModelCluster model = new ModelCluster(spec(replicas, persistent, ""), 3 * (1 + replicas));
         model.settle();
         heal(model);
@@ -64,7 +64,7 @@ class ShardsApprovalTest {
 
         assertThat(waiting.steps()).isEmpty();
         List<ApprovalRequest> requests = waiting.problems().get(0).approvals();
-        assertThat(requests).hasSize(2);
+        assertThat(requests).hasSize(2).noneMatch(ApprovalRequest::mayBeUndone);
         assertThat(requests.get(1).what()).startsWith("let shop-5").endsWith("only on shop-4 will be lost");
         assertThat(new FailoverPlanner(view, spec(2, true, requests.get(1).id()), SlotOwnership.of(view)).steps())
                 .extracting(Step::describe)
@@ -134,6 +134,7 @@ class ShardsApprovalTest {
                         shard.replicas().get(0).pod(),
                         "will be lost",
                         "can be undone");
+        assertThat(approval.mayBeUndone()).isTrue();
 
         assertThat(ShardsPlanner.plan(model.view(), spec(2, true, approval.id()))
                         .steps())

@@ -1,0 +1,45 @@
+package io.redtier.operator.rediscluster.eviction;
+
+import io.redtier.crds.rediscluster.EvictionPolicy;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.backup.BackupSummary;
+import io.redtier.operator.backup.RestoreCapacity;
+import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.conversion.FirstReplicas;
+import io.redtier.operator.rediscluster.sharding.ShardNode.NodeMemory;
+import io.redtier.operator.rediscluster.sizing.ForkRoom;
+import io.redtier.operator.rediscluster.status.ApprovalCase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** Situations with too little memory that need an approval. */
+public final class MemoryApprovalCases {
+
+    private MemoryApprovalCases() {}
+
+    public static ApprovalCase lowerMaxMemory() {
+        RedisCluster cluster = Specs.sentinel();
+        MemoryReduction.Usage usage = new MemoryReduction.Usage("shop-0", 1000, new NodeMemory(110, 10, 200), 38);
+        return ApprovalCase.ofError(
+                cluster, () -> new MemoryReduction(cluster, List.of(usage), List.of()).objection(OptionalLong::empty));
+    }
+
+    public static ApprovalCase firstReplicas() {
+        RedisCluster cluster = Specs.sentinel();
+        ForkRoom room = new ForkRoom(new TreeMap<>(Map.of("shop-0", 1L << 30)));
+        return ApprovalCase.ofError(
+                cluster, () -> FirstReplicas.check(cluster, room).map(wait -> wait.describe(Optional.empty())));
+    }
+
+    public static ApprovalCase largeBackup() {
+        RedisCluster cluster = Specs.sentinel();
+        cluster.getSpec().getMemory().setPolicy(EvictionPolicy.ALLKEYS_LRU);
+        BackupSummary backup = BackupSummary.parse(
+                        "{\"mode\":\"Sentinel\",\"shards\":1,\"keys\":6080,\"usedMemory\":1000000000}")
+                .orElseThrow();
+        return ApprovalCase.ofCondition(cluster, () -> RestoreCapacity.problem(cluster, backup));
+    }
+}
