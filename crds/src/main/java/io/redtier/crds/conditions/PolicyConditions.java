@@ -67,6 +67,8 @@ public interface PolicyConditions {
         Reason NOT_YET_LOADED =
                 TYPE.problem("NotYetLoaded", "Some instances have not loaded the current revision yet.");
         Reason NOT_REPORTED = TYPE.isUnknown("NotReported", "No instance of a workload reports its state.");
+        Reason SCALED_TO_ZERO = TYPE.isUnknown(
+                "ScaledToZero", "All workloads are scaled to zero. The policy is published for their next pods.");
     }
 
     interface ServiceReady {
