@@ -58,12 +58,13 @@ public final class Histories {
             History history = byPod.get(node.pod());
             history = history == null ? null : history.after(node, nodes);
             if (history != null && history.isOverwritten(node)) {
-                history.discard(node, copiedBy(node, nodes), new Period(agreements.withPrimaryOf(node, nodes), now))
+                history.discard(node, nodes, copiedBy(node, nodes), new Period(agreements.withPrimaryOf(node, nodes), now))
                         .ifPresent(found::add);
             } else if (history != null && !history.isContinuedBy(node, nodes)) {
                 next.put(node.pod(), history);
             } else if (node.isPrimary()) {
-                next.put(node.pod(), History.of(node).after(node, nodes));
+                History started = history == null ? History.of(node) : history.continuedBy(node);
+                next.put(node.pod(), started.after(node, nodes));
             }
         }
         Set<String> stillUnobserved = new HashSet<>();

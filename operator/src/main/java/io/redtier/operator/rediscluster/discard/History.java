@@ -29,10 +29,11 @@ record History(
         String successor,
         long forkOffset,
         Sighting sighting,
-        boolean switchedOver) {
+        boolean switchedOver,
+        Shutdown shutdown) {
 
     /** A primary sends PING to its replicas even while its writes are paused. Every write is longer. */
-    private static final int PING_BYTES = 14;
+    static final int PING_BYTES = 14;
 
     /** How the node was last observed. */
     enum Sighting {
@@ -46,11 +47,17 @@ record History(
     }
 
     static History of(NodeView primary) {
-        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY, false);
+        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY, false, Shutdown.NONE);
+    }
+
+    /** Returns the next history of a node that is a primary again. */
+    History continuedBy(NodeView primary) {
+        Shutdown kept = primary.uid().equals(uid) ? Shutdown.NONE : shutdown.afterRestart(primary.data());
+        return new History(primary.uid(), primary.data(), Map.of(), "", -1, Sighting.PRIMARY, false, kept);
     }
 
     History afterSwitchover() {
-        return new History(uid, last, lags, successor, forkOffset, sighting, true);
+        return new History(uid, last, lags, successor, forkOffset, sighting, true, shutdown);
     }
 
     History after(NodeView node, List<NodeView> nodes) {
@@ -68,18 +75,22 @@ record History(
             UnreplicatedChanges lag = lag(other.pod());
             counts.put(other.pod(), seen ? lag.after(last, node.data(), replica) : lag.after(replica));
         }
+        Shutdown evidence = shutdown.withoutLostCopies(last, others);
         if (seen) {
             Sighting now =
                     !node.isPrimary() ? Sighting.DEMOTED : promoted.isEmpty() ? Sighting.PRIMARY : Sighting.REPLACED;
-            return new History(uid, node.data(), counts, next, fork, now, switchedOver);
+            return new History(uid, node.data(), counts, next, fork, now, switchedOver, evidence.afterReply(node, others, counts));
         }
-        // A terminating primary that already has a successor has handed over.
+        // A terminating primary that already has a successor has handed over. Redis is also silent while it shuts down.
         boolean cutOff = node.state() == State.UNREACHABLE
                 && node.uid().equals(uid)
-                && (!node.terminating() || fork < 0)
+                && (!node.terminating() || (fork < 0 && !evidence.isGraceful()))
                 && sighting != Sighting.DEMOTED;
-        return new History(
-                uid, last, counts, next, fork, cutOff ? Sighting.UNREACHABLE : sighting, switchedOver && !cutOff);
+        if (cutOff || sighting == Sighting.UNREACHABLE) {
+            return new History(uid, last, counts, next, fork, Sighting.UNREACHABLE, switchedOver && !cutOff, Shutdown.NONE);
+        }
+        boolean deleted = node.terminating() || !uid.equals(node.uid());
+        return new History(uid, last, counts, next, fork, sighting, switchedOver, deleted ? evidence.afterDeletion() : evidence);
     }
 
     /** Returns whether the node has become a replica in another history. */
@@ -101,13 +112,14 @@ record History(
      *
      * @param copied how many changes the node may have received from its new primary since the previous observation
      */
-    Optional<Discard> discard(NodeView node, OptionalLong copied, Period period) {
+    Optional<Discard> discard(NodeView node, List<NodeView> nodes, OptionalLong copied, Period period) {
         // Only a partial resynchronization, which loses nothing, keeps the previous replication ID.
         if (isSameProcess(node) && node.data().previousReplicationId().equals(last.replicationId())) {
             return Optional.empty();
         }
         if (forkOffset < 0) {
-            return withoutSuccessor(node, period);
+            boolean preserved = nodes.stream().filter(node::replicates).anyMatch(shutdown::isPreservedBy);
+            return preserved ? Optional.empty() : withoutSuccessor(node, period);
         }
         UnreplicatedChanges lag = lag(successor);
         long bytes = Math.max(0, last.offset() - forkOffset);
@@ -121,7 +133,8 @@ record History(
                 ? Math.max(0, seen - lag.uncertain(forkOffset)) + own
                 : Math.max(0, own - lag.uncertain(forkOffset));
         boolean possible = (bytes > 0 && lag.mayExist()) || (unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node));
-        boolean replicated = switchedOver || (sighting == Sighting.DEMOTED && bytes == PING_BYTES);
+        boolean replicated = switchedOver || (sighting == Sighting.DEMOTED && bytes == PING_BYTES)
+                || (shutdown.deleted() && bytes <= PING_BYTES);
         boolean lost = least > 0 || (possible && !replicated);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)
                 ? OptionalLong.of(seen + unseen.getAsLong())

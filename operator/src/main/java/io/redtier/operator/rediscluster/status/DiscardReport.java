@@ -43,7 +43,7 @@ public class DiscardReport {
     public void update(RedisCluster cluster, List<NodeView> nodes) {
         Histories now = histories.compute(
                 cluster.getMetadata().getUid(),
-                (uid, before) -> (before == null ? Histories.ofUnobserved(reportedPrimaries(cluster)) : before)
+                (uid, before) -> (before == null ? Histories.ofUnobserved(reportedPrimaries(cluster, nodes)) : before)
                         .after(nodes, clock.instant()));
         discards(cluster).increment(now.discards().size());
         writes(cluster).increment((double)
@@ -64,9 +64,17 @@ public class DiscardReport {
         }
     }
 
-    private static Set<String> reportedPrimaries(RedisCluster cluster) {
+    private static boolean wasDeleted(NodeStatus reported, NodeView now) {
+        return now.pod().equals(reported.getPod())
+                && ((reported.getIp() != null && !reported.getIp().equals(now.ip()))
+                        || (now.terminating() && now.state() != NodeView.State.UNREACHABLE));
+    }
+
+    /** Returns the primaries of the status, except deleted pods: a drain can evict a primary together with the leader. */
+    static Set<String> reportedPrimaries(RedisCluster cluster, List<NodeView> nodes) {
         return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getNodes).orElse(List.of()).stream()
                 .filter(node -> node.getRole() == NodeRole.Primary)
+                .filter(node -> nodes.stream().noneMatch(now -> wasDeleted(node, now)))
                 .map(NodeStatus::getPod)
                 .collect(Collectors.toSet());
     }

@@ -31,7 +31,10 @@ final class UnplannedFailovers {
     private final Map<String, NodeStatus> known = new HashMap<>();
 
     /** Primaries that were to go, by pod, and when that was last seen. */
-    private final Map<String, Instant> leaving = new HashMap<>();
+    private final Map<String, Departure> leaving = new HashMap<>();
+
+    /** Names the possible successors by pod, because shard numbers are unreliable while pods restart. */
+    private record Departure(Set<String> replicas, Instant seen) {}
 
     /**
      * How many primaries have failed and were replaced since the previous call.
@@ -55,8 +58,10 @@ final class UnplannedFailovers {
                 .filter(pod -> terminating.contains(pod)
                         || isAnotherPod(known.get(pod), nodes.get(pod))
                         || isPlanned(pod, plan))
-                .forEach(pod -> leaving.put(pod, at));
-        leaving.values().removeIf(seen -> seen.plus(HANDOVER).isBefore(at));
+                .forEach(pod -> leaving.put(pod, new Departure(replicasOf(pod, nodes), at)));
+        leaving.replaceAll((pod, departure) ->
+                awaitsReplica(pod, departure, nodes) ? new Departure(departure.replicas(), at) : departure);
+        leaving.values().removeIf(departure -> departure.seen().plus(HANDOVER).isBefore(at));
 
         boolean sharded = now.getSlotsAssigned() != null;
         int failed = 0;
@@ -68,14 +73,34 @@ final class UnplannedFailovers {
                     // Without slots it is a replica that was released.
                     && (!sharded || node.getSlots() != null);
             // A primary that leaves explains one successor.
-            if (succeeds
-                    && !leaving.keySet()
-                            .removeIf(pod -> Objects.equals(known.get(pod).getShard(), was.getShard()))) {
+            if (succeeds && !leaving.values().removeIf(departure -> departure.replicas().contains(node.getPod()))) {
                 failed++;
             }
         }
         remember(nodes);
         return failed;
+    }
+
+    private Set<String> replicasOf(String primary, Map<String, NodeStatus> nodes) {
+        Departure earlier = leaving.get(primary);
+        Set<String> replicas = new HashSet<>(earlier == null ? Set.of() : earlier.replicas());
+        if (earlier == null || (hasRole(nodes.get(primary), NodeRole.Primary) && !isAnotherPod(known.get(primary), nodes.get(primary)))) {
+            known.values().stream()
+                    .filter(node -> !isPrimary(node) && Objects.equals(node.getShard(), known.get(primary).getShard()))
+                    .forEach(node -> replicas.add(node.getPod()));
+        }
+        return replicas;
+    }
+
+    /** Returns whether the shard has no primary, and the successor may be a pod that has yet to start. */
+    private static boolean awaitsReplica(String primary, Departure departure, Map<String, NodeStatus> nodes) {
+        return !hasRole(nodes.get(primary), NodeRole.Primary)
+                && departure.replicas().stream().noneMatch(pod -> hasRole(nodes.get(pod), NodeRole.Primary))
+                && departure.replicas().stream().anyMatch(pod -> hasRole(nodes.get(pod), NodeRole.Unknown));
+    }
+
+    private static boolean hasRole(NodeStatus node, NodeRole role) {
+        return node != null && node.getRole() == role;
     }
 
     /** A primary that is gone or does not answer stays one until it has a successor. */
@@ -92,7 +117,6 @@ final class UnplannedFailovers {
                 known.put(pod, node);
             }
         });
-        leaving.keySet().retainAll(known.keySet());
     }
 
     private static boolean isPrimary(NodeStatus node) {

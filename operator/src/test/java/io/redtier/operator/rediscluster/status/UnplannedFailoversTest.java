@@ -87,6 +87,28 @@ class UnplannedFailoversTest {
     }
 
     @Test
+    void doesNotCountASuccessorThatStartsLongAfterTheDeletedPrimary() {
+        RedisClusterStatus waiting =
+                status(node("shop-0", NodeRole.Replica, "10.0.0.9"), node("shop-1", NodeRole.Unknown, null));
+        assertThat(count(SERVING, waiting)).isZero();
+        now = now.plusSeconds(90);
+
+        assertThat(count(waiting, waiting, REPLACED)).isZero();
+    }
+
+    @Test
+    void doesNotCountADeletedPrimaryThatReturnsWithoutItsShardNumber() {
+        RedisClusterStatus restarting = sharded(NodeRole.Replica, NodeRole.Unknown);
+        restarting.getNodes().forEach(node -> {
+            node.setShard(null);
+            node.setIp(node.getIp() + "0");
+        });
+
+        assertThat(count(sharded(NodeRole.Primary, NodeRole.Replica), restarting, sharded(NodeRole.Replica, NodeRole.Primary)))
+                .isZero();
+    }
+
+    @Test
     void doesNotCountAPodThatWasScaledIn() {
         assertThat(count(SERVING, status(node("shop-1", NodeRole.Primary, "10.0.0.2"))))
                 .isZero();
