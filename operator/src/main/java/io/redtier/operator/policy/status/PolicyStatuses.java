@@ -201,6 +201,9 @@ public final class PolicyStatuses {
         Map<String, EnforcementProgress> incomplete = new TreeMap<>();
         Map<String, EnforcementProgress> complete = new TreeMap<>();
         publishResults.forEach((result, since) -> {
+            if (result.instances().scaledToZero()) {
+                return;
+            }
             EnforcementProgress progress = effect(result, since);
             boolean betweenRuns =
                     progress.total() == 0 && result.workload().kind().equals(InjectedPod.CRON_JOB);
@@ -219,6 +222,9 @@ public final class PolicyStatuses {
             return Enforced.NOT_REPORTED.with("no instance of " + String.join(", ", silent.keySet())
                     + " is reporting. To report, an instance must use the Redtier library, mount the"
                     + " policy document and reach its Redis");
+        }
+        if (complete.isEmpty() && !publishResults.isEmpty()) {
+            return Enforced.SCALED_TO_ZERO.with("all workloads of this policy are scaled to zero; the policy is published for their next pods");
         }
         return Enforced.ENFORCED.with(complete.entrySet().stream()
                 .map(entry -> coverage(entry.getValue().total()) + " of " + entry.getKey())
