@@ -66,7 +66,7 @@ PYTHON
 
 limit_is() { [ "$(statuses "user-$RANDOM-$RANDOM" $(($1 + 3)))" = "200=$1 429=3" ]; }
 
-# expect_limit LIMIT: a kubelet takes up to a minute and a half to mount the first policy document.
+# expect_limit LIMIT: with an operator up to version 1.2.0, a kubelet takes up to a minute and a half to mount the first policy document.
 expect_limit() {
   until_true 180 limit_is "$1" || untrue "the limit of $1 is not in effect: $(statuses "user-$RANDOM" $(($1 + 3)))"
   seen "a user gets $1 responses, then 429 ($TOOK_MS ms)"

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ class MoveToCopyMockTest {
 
                 requestTheMove();
                 assertThat(app.health().clusters()).containsOnlyKeys(NAMESPACE + "/externalredis.legacy");
-                assertThat(objects.pod().get().getMetadata().getAnnotations()).isEmpty();
+                
 
                 onSource.configSet("min-replicas-to-write", "1000");
                 world.eventually("the offsets are equal", () -> assertThat(offset(onCopy))
@@ -90,11 +91,12 @@ class MoveToCopyMockTest {
                 String lastOnSource = onSource.get(DOCUMENT_KEY);
                 // The running job ends while neither Redis accepts its result.
                 work.mayFinish.countDown();
+                Instant promoted = Instant.now();
                 objects.phase(SourcePhase.Promoted);
 
                 world.eventually("the pod is annotated", () -> assertThat(
                                 objects.pod().get().getMetadata().getAnnotations())
-                        .containsKey("redtier.io/policies-refreshed-at"));
+                        .hasEntrySatisfying("redtier.io/policies-refreshed-at", time -> assertThat(Instant.parse(time)).isAfter(promoted)));
                 mount(copy);
                 world.condition(NAMESPACE, "data", "Enforced", "Enforced");
                 world.condition(RateLimitPolicy.class, NAMESPACE, "limits", "Enforced", "Enforced");

@@ -83,7 +83,7 @@ class PolicyIT {
                   memory: {maxMemory: 64Mi, policy: noeviction}
                   sentinel: {downAfter: 5s}
                 """);
-        awaitCondition("Enforced", "NotReported");
+        awaitCondition("Enforced", "ScaledToZero");
         PolicyDocument first = awaitGenerationAfter(0);
         assertThat(first.clusters().get("policies/shop").endpoints())
                 .containsExactly("shop-sentinel.policies.svc:26379");
@@ -105,7 +105,7 @@ class PolicyIT {
                         .get("products")
                         .ttl())
                 .isEqualTo(Duration.ofMinutes(10));
-        awaitCondition("Enforced", "NotReported");
+        awaitCondition("Enforced", "ScaledToZero");
 
         client().resources(CachePolicy.class)
                 .inNamespace(NAMESPACE)

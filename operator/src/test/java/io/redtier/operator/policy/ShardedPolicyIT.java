@@ -101,7 +101,7 @@ class ShardedPolicyIT {
         assertThat(entry.endpoints()).containsExactly("shop.sharded-policies.svc:6379");
 
         await("the document is in Redis").atMost(PATIENCE).untilAsserted(() -> assertThat(enforced())
-                .isEqualTo("NotReported"));
+                .isEqualTo("ScaledToZero"));
         // Not before: a kubelet would bring the user and its password later, this test does not.
         bind();
         assertIsolated();

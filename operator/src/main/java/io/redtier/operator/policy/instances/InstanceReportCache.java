@@ -40,6 +40,8 @@ record InstanceReportCache(
     private static final Duration SOON = Duration.ofMillis(500);
     /** For so long it is not worth a word that some have not reported yet. */
     private static final Duration FRESH = Duration.ofSeconds(2);
+    /** The time in which running pods mount their first document and begin to report. */
+    private static final Duration FIRST_MOUNT = Duration.ofSeconds(8);
     /** For so long a document is new. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     /** How often to ask for those that lag longer, and for those that may have come since. */
@@ -151,6 +153,9 @@ record InstanceReportCache(
         EnforcementProgress progress = EnforcementProgress.of(document, instances());
         // Nobody reports: an application without the library, or one that has yet to start.
         boolean isAwaited = !progress.isComplete() && progress.total() > 0;
+        if (progress.total() == 0 && at.isBefore(since.plus(FIRST_MOUNT))) {
+            return FRESH;
+        }
         if (now.isBefore(since.plus(PATIENCE))) {
             return isAwaited ? growing(Duration.between(since, at)) : LATE;
         }

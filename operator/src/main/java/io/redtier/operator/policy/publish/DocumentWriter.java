@@ -110,8 +110,10 @@ final class DocumentWriter {
             // A source accepts no writes after the promotion, so its instances cannot get the document from Redis.
             state.volumeRefresh().request();
         }
-        if (state.document() != null
-                && !PublishedDocuments.clusters(state.document()).containsAll(named)) {
+        if (state.document() == null) {
+            // Instances without a document know no Redis, so only their volumes can deliver the first one.
+            state.volumeRefresh().request();
+        } else if (!PublishedDocuments.clusters(state.document()).containsAll(named)) {
             state.volumeRefresh().requestForCredentials(PublishedDocuments.clusters(state.document()));
         }
         Optional<Duration> nextRefresh = state.volumeRefresh().advance(inputs.workload(), pods, clock.instant());

@@ -12,14 +12,15 @@ import io.redtier.runtime.document.Workload;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
  * Makes kubelets refresh the volumes of one workload's pods immediately, by changing an annotation of each pod. This
- * delivers a policy document and credentials when the instances' Redis accepts no writes, or the document names a
- * new Redis. Not thread-safe: the workload's lock guards it.
+ * delivers a policy document and credentials when the instances have no document yet, their Redis accepts no writes,
+ * or the document names a new Redis. Not thread-safe: the workload's lock guards it.
  */
 final class VolumeRefresh {
 
@@ -68,10 +69,15 @@ final class VolumeRefresh {
         return roundsLeft > 0 ? Optional.of(Duration.between(now, due)) : Optional.empty();
     }
 
-    private static boolean annotateAll(Workload workload, ReadyPods pods, Instant now) {
+    private boolean annotateAll(Workload workload, ReadyPods pods, Instant now) {
         try {
+            List<Pod> all = pods.all(workload);
+            if (all.isEmpty() && postponed.isEmpty()) {
+                // Later pods start with current volumes, so this round is the last.
+                roundsLeft = 1;
+            }
             boolean complete = true;
-            for (Pod pod : pods.all(workload)) {
+            for (Pod pod : all) {
                 complete &= annotate(pods.client(), pod, now);
             }
             return complete;
@@ -103,7 +109,7 @@ final class VolumeRefresh {
 
     private static void warn(String what, KubernetesClientException e) {
         LOG.warnf(
-                "Cannot annotate %s, so the moved policies may arrive only with the kubelet's periodic refresh: %s",
+                "Cannot annotate %s, so the policies may arrive only with the kubelet's periodic refresh: %s",
                 what, e.getMessage());
     }
 }

@@ -95,6 +95,7 @@ public class PolicyProblemMetrics {
         return Stream.concat(
                         Enforced.TYPE.findIn(status.getConditions()).stream()
                                 .filter(condition -> !"True".equals(condition.getStatus()))
+                                .filter(condition -> !Enforced.SCALED_TO_ZERO.matches(condition))
                                 // The policies of a standby wait for as long as nothing is wrong.
                                 .filter(condition -> !Enforced.WAITING_FOR_PROMOTION.matches(condition)),
                         NotIntercepted.TYPE.findIn(status.getConditions()).stream()

@@ -279,6 +279,10 @@ public class PolicyWatch {
         return workloads.selector(workload);
     }
 
+    boolean isScaledToZero(Workload workload) {
+        return workloads.isScaledToZero(workload);
+    }
+
     /** Whether a workload of a kind that is not watched has a pod. */
     public boolean hasPods(Workload workload, LabelSelector selector) {
         return selectedPods.any(workload, selector);

@@ -33,6 +33,13 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
         return watch.podsVersion(workload, selected(workload));
     }
 
+    /** Returns whether a workload asks for no pods or, if its kind is not watched, has none. */
+    public boolean isScaledToZero(Workload workload) {
+        return watch.podSelector(workload).isPresent()
+                ? watch.isScaledToZero(workload)
+                : selected(workload).filter(labels -> !watch.hasPods(workload, labels)).isPresent();
+    }
+
     /** Lists the pods of a workload that have a host name. */
     public List<Host> hosts(Workload workload) {
         return all(workload).stream()

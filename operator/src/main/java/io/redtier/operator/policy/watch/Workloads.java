@@ -18,6 +18,7 @@ import io.redtier.runtime.document.Workload;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,7 +30,7 @@ final class Workloads {
     private final Consumer<Workload> changed;
     private final Map<String, WatchedObjects<? extends HasMetadata>> byKind = new HashMap<>();
 
-    /** @param changed told of each workload that has come, gone, or got another ready pod; called from the watching threads */
+    /** @param changed told of each workload that has come, gone, scaled to or from zero, or got another ready pod; called from the watching threads */
     Workloads(KubernetesClient client, WatchScope scope, Consumer<Workload> changed) {
         this.client = client;
         this.scope = scope;
@@ -38,9 +39,9 @@ final class Workloads {
 
     void addTo(Informers informers) {
         var apps = client.apps();
-        add(informers, scope.all(apps.deployments()), Deployment.class, "status.readyReplicas");
-        add(informers, scope.all(apps.statefulSets()), StatefulSet.class, "status.readyReplicas");
-        add(informers, scope.all(apps.daemonSets()), DaemonSet.class, "status.numberReady");
+        add(informers, scope.all(apps.deployments()), Deployment.class, "spec.replicas", "status.readyReplicas");
+        add(informers, scope.all(apps.statefulSets()), StatefulSet.class, "spec.replicas", "status.readyReplicas");
+        add(informers, scope.all(apps.daemonSets()), DaemonSet.class, "status.desiredNumberScheduled", "status.numberReady");
         byKind.put(
                 InjectedPod.CRON_JOB,
                 informers.addFields(
@@ -48,10 +49,10 @@ final class Workloads {
     }
 
     private <T extends HasMetadata> void add(
-            Informers informers, List<? extends Informable<T>> objects, Class<T> type, String readyPods) {
+            Informers informers, List<? extends Informable<T>> objects, Class<T> type, String desiredPods, String readyPods) {
         byKind.put(
                 type.getSimpleName(),
-                informers.addFields(objects, type, client, this::workloadChanged, "spec.selector", readyPods));
+                informers.addFields(objects, type, client, this::workloadChanged, "spec.selector", desiredPods, readyPods));
     }
 
     /** Whether a workload exists. */
@@ -84,6 +85,23 @@ final class Workloads {
                 : Optional.empty();
     }
 
+    /** Returns whether the workload asks for no pods. */
+    boolean isScaledToZero(Workload workload) {
+        return wantsNoPods(find(workload));
+    }
+
+    private static boolean wantsNoPods(HasMetadata owner) {
+        if (owner instanceof Deployment deployment) {
+            return Objects.equals(deployment.getSpec().getReplicas(), 0);
+        }
+        if (owner instanceof StatefulSet set) {
+            return Objects.equals(set.getSpec().getReplicas(), 0);
+        }
+        return owner instanceof DaemonSet set
+                && set.getStatus() != null
+                && Objects.equals(set.getStatus().getDesiredNumberScheduled(), 0);
+    }
+
     private static Optional<Integer> ready(HasMetadata owner) {
         if (owner instanceof Deployment deployment) {
             return Optional.ofNullable(deployment.getStatus()).map(DeploymentStatus::getReadyReplicas);
@@ -111,6 +129,7 @@ final class Workloads {
     private void workloadChanged(HasMetadata before, HasMetadata after) {
         if (before == null
                 || after == null
+                || wantsNoPods(before) != wantsNoPods(after)
                 || ready(after).orElse(0) > ready(before).orElse(0)) {
             HasMetadata object = after == null ? before : after;
             changed.accept(new Workload(
