@@ -342,3 +342,36 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="RedisFailover"})', eval_time: 62m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="RedisFailover"})', eval_time: 80m, exp_samples: []}
+
+  - name: writes are discarded, also before the first sample of a new leader
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_rediscluster_discarded_histories_total{namespace="counted", name="shop", pod="a"}', values: '0x30 1x30'}
+      - {series: 'redtier_rediscluster_discarded_histories_total{namespace="taken-over", name="shop", pod="b"}', values: '_x31 1x30'}
+      # A discard from before Prometheus started, and then a new leader.
+      - {series: 'redtier_rediscluster_discarded_histories_total{namespace="good", name="shop", pod="a"}', values: '1x30'}
+      - {series: 'redtier_rediscluster_discarded_histories_total{namespace="good", name="shop", pod="b"}', values: '_x31 0x30'}
+    promql_expr_test:
+      - {expr: 'count(count_over_time(ALERTS[30m]))', eval_time: 29m, exp_samples: []}
+      - expr: count by (alertname, namespace, rediscluster) (ALERTS{alertstate="firing"})
+        eval_time: 32m
+        exp_samples:
+          - {labels: '{alertname="RedisWritesDiscarded", namespace="counted", rediscluster="shop"}', value: 1}
+          - {labels: '{alertname="RedisWritesDiscarded", namespace="taken-over", rediscluster="shop"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 50m, exp_samples: []}
+
+  - name: an approval waits through a change of the leader, and another is given in time
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x30'}
+      - {series: 'redtier_rediscluster_action_required{namespace="bad", name="shop", reason="ApprovalPending", pod="a"}', values: '1x3 stale'}
+      - {series: 'redtier_rediscluster_action_required{namespace="bad", name="shop", reason="ApprovalPending", pod="b"}', values: '_x4 1x10 0x15'}
+      - {series: 'redtier_rediscluster_action_required{namespace="bad", name="shop", reason="RolloutFailed", pod="b"}', values: '0x30'}
+      - {series: 'redtier_rediscluster_action_required{namespace="good", name="shop", reason="ApprovalPending", pod="b"}', values: '0x3 1x3 0x20'}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, rediscluster, reason) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="RedisActionRequired", namespace="bad", rediscluster="shop", reason="ApprovalPending"}', value: 1}
+      - {expr: 'count(ALERTS)', eval_time: 16m, exp_samples: []}

@@ -180,6 +180,27 @@ groups:
           summary: An unplanned failover occurred
           description: A primary of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} failed in the last 15 minutes, and a replica was promoted. The last writes before the failover may be lost.
           runbook_url: docs/runbooks.md#redisfailover
+      - alert: RedisWritesDiscarded
+        # Counts former primaries, because the number of writes can be unknown. See RedisFailover for the first sample.
+        expr: |
+          sum by (namespace, name) (
+            (redtier_rediscluster_discarded_histories_total unless redtier_rediscluster_discarded_histories_total offset 15m
+              and on () redtier_operator_acting offset 15m)
+              or increase(redtier_rediscluster_discarded_histories_total[15m])
+          ) > 0
+        labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: Writes of a former primary were discarded
+          description: A former primary of RedisCluster {{ $labels.namespace }}/{{ $labels.name }} copied its successor in the last 15 minutes, and lost any writes that it had not replicated. The Event WritesDiscarded gives their period.
+          runbook_url: docs/runbooks.md#rediswritesdiscarded
+      - alert: RedisActionRequired
+        expr: max by (namespace, name, reason) (redtier_rediscluster_action_required) > 0
+        for: 5m
+        labels: {severity: warning, rediscluster: "{{ $labels.name }}"}
+        annotations:
+          summary: A RedisCluster waits for an administrator
+          description: RedisCluster {{ $labels.namespace }}/{{ $labels.name }} waits for an administrator ({{ $labels.reason }}). For the next step, run kubectl redtier status {{ $labels.name }} -n {{ $labels.namespace }}.
+          runbook_url: docs/runbooks.md#redisactionrequired
       - alert: RedisCertificateExpiring
         expr: |
           ((redtier_rediscluster_certificate_end_seconds > 0) - time()) / 86400

@@ -19,8 +19,13 @@ record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProce
 
     /** @param thresholds see {@link PrometheusProcess} */
     static MonitoredCluster start(Path folder, String... thresholds) throws IOException {
+        return start(folder, 1, thresholds);
+    }
+
+    static MonitoredCluster start(Path folder, int nodes, String... thresholds) throws IOException {
         assumeInstalled(PrometheusProcess.isHere(), "no Prometheus; ./redtier test brings one where it can");
         EmbeddedCluster kubernetes = EmbeddedCluster.builder()
+                .nodes(nodes)
                 .images(Path.of("../dev/demo/images.json"))
                 .volumeRefresh(Duration.ofSeconds(1))
                 .start();

@@ -17,10 +17,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prometheus metrics of the nodes of each RedisCluster, for alarms. Thread-safe. */
 @ApplicationScoped
@@ -45,6 +47,7 @@ public class TopologyMetrics {
         of.uncovered.set(uncoveredSlots(now));
         int successors = of.unplanned.count(cluster.getStatus(), now, terminating, at);
         of.source.update(now);
+        of.required = RequiredAction.of(now);
         boolean promotion = Following.status(cluster)
                 .filter(source -> source.getPhase() != SourcePhase.Promoted)
                 .isPresent();
@@ -87,10 +90,18 @@ public class TopologyMetrics {
         private final Counter failovers;
         private final MultiGauge pods;
         private final SourceMeters source;
+        private final List<Gauge> actions;
+        private volatile Optional<RequiredAction> required = Optional.empty();
         private Map<String, Boolean> shown = Map.of();
 
         Meters(MeterRegistry registry, Tags tags) {
             source = new SourceMeters(registry, tags);
+            actions = Stream.of(RequiredAction.values())
+                    .map(action -> Gauge.builder("redtier.rediscluster.action.required", () -> required.equals(Optional.of(action)) ? 1 : 0)
+                            .description("1 if the RedisCluster waits for an administrator for this reason, otherwise 0")
+                            .tags(tags.and("reason", action.label()))
+                            .register(registry))
+                    .toList();
             uncoveredSlots = Gauge.builder("redtier.rediscluster.uncovered.slots", uncovered, AtomicInteger::get)
                     .description("Number of slots that no node serves (Cluster mode)")
                     .tags(tags)
@@ -124,6 +135,7 @@ public class TopologyMetrics {
         void remove(MeterRegistry registry) {
             showPods(Map.of());
             source.remove();
+            actions.forEach(registry::remove);
             List.of(uncoveredSlots, failoverUnavailable, failovers).forEach(registry::remove);
         }
     }

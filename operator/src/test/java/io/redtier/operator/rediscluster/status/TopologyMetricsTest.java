@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.PendingApproval;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopologyMetricsTest {
 
@@ -62,6 +65,35 @@ class TopologyMetricsTest {
         metrics.remove(shop);
 
         assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ConfigurationApplied, False, RestartNeedsApproval, true, ApprovalPending",
+        "ConfigurationApplied, False, RolloutFailed, true, RolloutFailed",
+        "ConfigurationApplied, False, PodsFailing, false, RolloutFailed",
+        "Degraded, True, RolloutStalled, false, RolloutFailed",
+        "FleetRolloutPending, True, FleetRolloutHalted, false, FleetRolloutHalted",
+        "FleetRolloutPending, True, Queued, false,",
+        "Degraded, True, WaitingForNodes, false,"
+    })
+    void showsOneRequiredActionWhileItsCauseLasts(String type, String truth, String reason, boolean approval, String expected) {
+        RedisClusterStatus status = status(reason, null);
+        status.getConditions().get(0).setType(type);
+        status.getConditions().get(0).setStatus(truth);
+        status.setPendingApprovals(approval ? List.of(new PendingApproval()) : List.of());
+
+        metrics.update(shop, status, Set.of(), Instant.EPOCH);
+        assertThat(requiredActions()).containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+
+        metrics.update(shop, status("Serving", null), Set.of(), Instant.EPOCH);
+        assertThat(requiredActions()).isEmpty();
+    }
+
+    private Stream<String> requiredActions() {
+        return registry.get("redtier.rediscluster.action.required").gauges().stream()
+                .filter(gauge -> gauge.value() > 0)
+                .map(gauge -> gauge.getId().getTag("reason"));
     }
 
     private double gauge(String name) {
