@@ -30,7 +30,7 @@ class ActionableAlertsIT {
             mode: Standalone
             version: "7.0"
             exporter: {enabled: true}
-            memory: {maxMemory: 32Mi, policy: allkeys-lru}
+            memory: {maxMemory: 32Mi, policy: %s}
             podTemplate: {metadata: {annotations: {example.com/release: "%s"}}}
             """;
 
@@ -51,8 +51,8 @@ class ActionableAlertsIT {
         try (MonitoredCluster started = MonitoredCluster.start(directory, 2)) {
             cluster = started;
             // This alert waits five minutes, in which the other steps run.
-            requireApproval(new ClusterUnderTest(cluster.kubernetes(), "approval", STANDALONE.formatted(0)));
-            ClusterUnderTest cache = new ClusterUnderTest(cluster.kubernetes(), "cache", STANDALONE.formatted(0));
+            requireApproval(new ClusterUnderTest(cluster.kubernetes(), "approval", STANDALONE.formatted("noeviction", 0)));
+            ClusterUnderTest cache = new ClusterUnderTest(cluster.kubernetes(), "cache", STANDALONE.formatted("allkeys-lru", 0));
             ClusterUnderTest shop = new ClusterUnderTest(cluster.kubernetes(), "shop", SENTINEL.formatted(0));
 
             cache.awaitHealthy();
@@ -85,7 +85,7 @@ class ActionableAlertsIT {
     private void requireApproval(ClusterUnderTest onlyCopy) {
         onlyCopy.awaitHealthy();
         onlyCopy.write(10, 0);
-        onlyCopy.apply(STANDALONE.formatted(1));
+        onlyCopy.apply(STANDALONE.formatted("noeviction", 1));
         onlyCopy.awaitCondition("ConfigurationApplied", "False", "RestartNeedsApproval");
         assertThat(onlyCopy.status().getPendingApprovals()).hasSize(1);
     }
