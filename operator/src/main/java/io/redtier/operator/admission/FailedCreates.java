@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.operator.status.Brief;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -74,7 +75,7 @@ public final class FailedCreates {
                 .max(Comparator.comparing((Event event) -> Objects.toString(event.getLastTimestamp(), ""))
                         .thenComparing(event -> FAILED.equals(event.getReason())))
                 .filter(event -> FAILED.equals(event.getReason()))
-                .map(event -> PREFIX.matcher(event.getMessage()).replaceFirst(""))
+                .map(event -> Brief.quote(PREFIX.matcher(event.getMessage()).replaceFirst("")))
                 .map(message -> GENERATED_NAME.matcher(message).replaceFirst("$1*\""));
     }
 }

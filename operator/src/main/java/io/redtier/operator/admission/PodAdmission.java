@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class PodAdmission {
                     replaced.stream().map(Pod::getSpec).toList(),
                     dryRun(impatient(client), next));
         } catch (KubernetesClientException e) {
-            return Optional.of("the admission check failed: " + ServerRefusal.words(e));
+            return Optional.of("the admission check failed: " + Brief.quote(ServerRefusal.words(e)));
         }
     }
 
@@ -91,7 +92,7 @@ public final class PodAdmission {
                 return Optional.empty();
             }
             if (ServerRefusal.is(e) || ServerRefusal.words(e).contains("webhook")) {
-                return Optional.of(ServerRefusal.words(e));
+                return Optional.of(Brief.quote(ServerRefusal.words(e)));
             }
             throw e;
         }

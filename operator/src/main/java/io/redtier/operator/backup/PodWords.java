@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redtier.operator.status.Brief;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -84,14 +85,14 @@ public final class PodWords {
     }
 
     private static String describe(ContainerStateWaiting waiting) {
-        return waiting.getReason() + ": " + Objects.toString(waiting.getMessage(), "no details available");
+        return waiting.getReason() + ": " + Brief.quote(Objects.toString(waiting.getMessage(), "no details available"));
     }
 
     private static Optional<String> unscheduled(Pod pod) {
         return Optional.ofNullable(pod.getStatus().getConditions()).orElse(List.of()).stream()
                 .filter(condition ->
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
-                .map(condition -> "the pod cannot be scheduled: " + condition.getMessage())
+                .map(condition -> "the pod cannot be scheduled: " + Brief.quote(condition.getMessage()))
                 .findFirst();
     }
 

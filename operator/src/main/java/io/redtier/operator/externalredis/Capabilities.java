@@ -3,6 +3,7 @@ package io.redtier.operator.externalredis;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.rediscluster.Mode;
+import io.redtier.operator.status.Brief;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +69,7 @@ record Capabilities(boolean sharded, List<String> missingCommands) {
             command.run();
             return Optional.empty();
         } catch (JedisDataException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(Brief.quote(e.getMessage()));
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.redtier.operator.externalredis;
 
-import static java.util.stream.Collectors.joining;
-
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.externalredis.Servers.Target;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.NodeAddress;
 import io.redtier.runtime.protocol.Resp;
@@ -56,7 +56,7 @@ record Discovery(Servers servers, boolean anyVersion) {
             } catch (Obstacle e) {
                 first = first == null || e.reason() == ExternalReady.NOT_ALLOWED ? e : first;
             } catch (JedisException e) {
-                first = first == null ? new Obstacle(ExternalReady.REFUSED, endpoint + ": " + e.getMessage()) : first;
+                first = first == null ? new Obstacle(ExternalReady.REFUSED, endpoint + ": " + Brief.quote(e.getMessage())) : first;
             }
         }
         throw first;
@@ -184,7 +184,7 @@ record Discovery(Servers servers, boolean anyVersion) {
                                             + known.stream()
                                                     .map(primary -> primary.get("name"))
                                                     .sorted()
-                                                    .collect(joining(", "))));
+                                                    .collect(Listing.names())));
         }
     }
 

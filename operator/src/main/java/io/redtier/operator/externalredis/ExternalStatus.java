@@ -3,6 +3,7 @@ package io.redtier.operator.externalredis;
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.conditions.ExternalRedisConditions.KeepsKeys;
 import io.redtier.crds.conditions.ExternalRedisConditions.WorkloadsIsolated;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalNodeStatus;
 import io.redtier.crds.externalredis.ExternalProperties;
@@ -115,7 +116,7 @@ final class ExternalStatus {
         return silent.isEmpty()
                 ? ""
                 : "; the operator cannot reach these replicas, so apps read from the primary instead: "
-                        + String.join(", ", silent);
+                        + Listing.names(silent);
     }
 
     private static StatusCondition isolated(ExternalRedis external, WorkloadLogins logins, Look look) {

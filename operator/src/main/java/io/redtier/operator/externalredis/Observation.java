@@ -8,6 +8,7 @@ import io.redtier.crds.externalredis.OwnUsers;
 import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.acl.AclUser;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.protocol.InfoReply;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ public class Observation {
         } catch (JedisException e) {
             return new Look(
                     Optional.of(new Obstacle(
-                            ExternalReady.REFUSED, "a Redis node denies the operator access: " + e.getMessage())),
+                            ExternalReady.REFUSED, "a Redis node denies the operator access: " + Brief.quote(e.getMessage()))),
                     List.of(),
                     List.of(),
                     Optional.empty(),

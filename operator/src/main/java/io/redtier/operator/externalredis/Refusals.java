@@ -2,6 +2,7 @@ package io.redtier.operator.externalredis;
 
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.operator.externalredis.Servers.Target;
+import io.redtier.operator.status.Brief;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
@@ -53,7 +54,7 @@ final class Refusals {
                     .isPresent();
             return new Obstacle(
                     ExternalReady.CERTIFICATE_REFUSED,
-                    target.address() + ": " + root(failure).getMessage()
+                    target.address() + ": " + Brief.quote(root(failure).getMessage())
                             + (given
                                     ? "; its certificate must name the host of the first endpoint, and be signed by ca.crt"
                                     : "; for a custom CA, set tls: {secretRef: {name: SECRET}} with its ca.crt"));
@@ -62,7 +63,7 @@ final class Refusals {
             return new Obstacle(
                     ExternalReady.TLS_FAILED,
                     target.address() + " aborted the TLS handshake: "
-                            + root(failure).getMessage()
+                            + Brief.quote(root(failure).getMessage())
                             + "; if it requires a client certificate (mTLS), add tls.crt and tls.key to the"
                             + " Secret of spec.tls.secretRef");
         }
@@ -83,7 +84,7 @@ final class Refusals {
         return new Obstacle(
                 ExternalReady.UNREACHABLE,
                 target.address() + " does not respond like a Redis server: "
-                        + root(failure).getMessage());
+                        + Brief.quote(root(failure).getMessage()));
     }
 
     static boolean isTimeoutOfConnecting(Throwable failure) {

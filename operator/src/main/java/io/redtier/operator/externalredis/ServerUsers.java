@@ -4,6 +4,7 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ServerCommands;
 import io.redtier.operator.acl.WorkloadCommands;
 import io.redtier.operator.acl.WorkloadUser;
+import io.redtier.operator.status.Brief;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ServerUsers {
             return Optional.empty();
         } catch (JedisDataException e) {
             String words = String.valueOf(e.getMessage());
-            return words.contains("modifier '" + NO_RULE + "'") ? Optional.empty() : Optional.of(words);
+            return words.contains("modifier '" + NO_RULE + "'") ? Optional.empty() : Optional.of(Brief.quote(words));
         }
     }
 

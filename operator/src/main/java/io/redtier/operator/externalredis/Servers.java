@@ -6,6 +6,7 @@ import io.redtier.operator.connection.ConnectionDeniedException;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.externalredis.ExternalAccess.Login;
+import io.redtier.operator.status.Brief;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public class Servers {
         } catch (ConnectionDeniedException e) {
             throw new Obstacle(e.reason(), target.address() + ": " + e.getMessage());
         } catch (JedisDataException e) {
-            throw Refusals.ofLogin(target, String.valueOf(e.getMessage()));
+            throw Refusals.ofLogin(target, Brief.quote(e.getMessage()));
         } catch (JedisConnectionException e) {
             throw unreachable(target, e);
         }

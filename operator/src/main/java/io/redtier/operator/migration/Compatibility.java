@@ -1,5 +1,6 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
 import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.conditions.Reason;
@@ -110,7 +111,7 @@ final class Compatibility {
         if (!missing.isEmpty()) {
             problems.putIfAbsent(
                     SourceCompatible.MODULES_MISSING,
-                    "the source has loaded modules that the RedisCluster lacks: " + String.join(", ", missing)
+                    "the source has loaded modules that the RedisCluster lacks: " + Listing.names(missing)
                             + "; set spec.image to an image with these modules, or unload them from the source");
         }
     }

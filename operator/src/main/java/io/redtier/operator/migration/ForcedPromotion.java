@@ -1,5 +1,6 @@
 package io.redtier.operator.migration;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.MigrationConditions.Promoted;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.SourceStatus;
@@ -45,16 +46,15 @@ final class ForcedPromotion {
         }
         target.commit("");
         target.promote();
-        // The time comes first, because a long message is shortened in the middle.
         StringBuilder message = new StringBuilder("promoted by force with " + keys + " keys; writes after "
                 + (status.getLastInSyncAt() == null ? status.getStartedAt() : status.getLastInSyncAt())
                 + " may be lost");
         target.gate().risks().ifPresent(risks -> message.append("; ").append(risks));
         if (!emptied.isEmpty()) {
-            message.append("; ").append(String.join(", ", emptied)).append(" lost the whole copy in a restart");
+            message.append("; ").append(Listing.names(emptied)).append(" lost the whole copy in a restart");
         }
         if (!reloaded.isEmpty()) {
-            message.append("; ").append(String.join(", ", reloaded)).append(" lost any unsaved data in a restart");
+            message.append("; ").append(Listing.names(reloaded)).append(" lost any unsaved data in a restart");
         }
         return Promoted.FORCED.with(message + ". Keep clients away from the source");
     }

@@ -3,6 +3,7 @@ package io.redtier.operator.migration;
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
 import io.redtier.operator.externalredis.Obstacle;
+import io.redtier.operator.status.Brief;
 
 /** Turns a failed command into a reason and a remedy. Pure. */
 final class SourceErrors {
@@ -21,7 +22,7 @@ final class SourceErrors {
                             obstacle.getMessage() + "; grant the user " + DISCOVERY_RULES)
                     : obstacle;
         }
-        String error = String.valueOf(failure.getMessage());
+        String error = Brief.quote(failure.getMessage());
         if (error.startsWith("NOPERM")) {
             return new Obstacle(
                     SourceCompatible.PERMISSION_DENIED,

@@ -20,6 +20,7 @@ import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.Informers;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.threads.ControllerShare;
@@ -128,6 +129,6 @@ final class StepRunner {
     /** Returns the status that is marked as outdated; empty if there is nothing to write. */
     Optional<RedisCluster> failed(RedisCluster cluster, Context<RedisCluster> context, Exception e) {
         ReconcileFailures.report(cluster, context, e, events);
-        return report.outdated(cluster, "reconciliation failed and will be retried: " + e.getMessage());
+        return report.outdated(cluster, "reconciliation failed and will be retried: " + Brief.quote(e.getMessage()));
     }
 }

@@ -15,7 +15,7 @@ public final class Conditions {
     private Conditions() {}
 
     /**
-     * The conditions to write: exactly {@code current}, in its order and with brief messages, each with the transition
+     * The conditions to write: exactly {@code current}, in its order, each with the transition
      * time that it had when its status is what it was.
      *
      * @param previous what the status says now; may be null

@@ -58,7 +58,7 @@ public class EventRecorder {
     }
 
     private void record(HasMetadata about, String type, String reason, String text, String occurrence) {
-        String message = Brief.of(text);
+        String message = Brief.ofEvent(text);
         Instant now = clock.instant();
         String identity = about.getMetadata().getUid() + "/" + reason + "/" + message;
         if (!isDue(identity + occurrence, now)) {

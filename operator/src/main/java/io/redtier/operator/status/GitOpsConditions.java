@@ -64,6 +64,6 @@ public final class GitOpsConditions {
     }
 
     private static StatusCondition copy(ConditionType type, StatusCondition cause) {
-        return new StatusCondition(type.name(), type.bad(), cause.reason(), Brief.of(cause.message()));
+        return new StatusCondition(type.name(), type.bad(), cause.reason(), cause.message());
     }
 }

@@ -40,7 +40,7 @@ public final class ReconcileFailures {
                     object,
                     OperatorEvent.RECONCILE_FAILED,
                     UnreadableFields.problem(object)
-                            .orElse("reconciliation failed and will be retried: " + cause.getMessage()));
+                            .orElse("reconciliation failed and will be retried: " + Brief.quote(cause.getMessage())));
         }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
     }

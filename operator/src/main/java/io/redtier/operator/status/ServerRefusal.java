@@ -34,7 +34,7 @@ public final class ServerRefusal {
 
     /** The same with what to do where the operator lacks a right, since its roles are not those of its chart. */
     public static String advice(KubernetesClientException failure) {
-        String words = words(failure);
+        String words = Brief.quote(words(failure));
         return lacksRight(failure)
                 ? words + " (add this permission to the ClusterRole redtier-operator, or to the Role"
                         + " redtier-operator-resources in a namespace listed in the chart; helm upgrade with"

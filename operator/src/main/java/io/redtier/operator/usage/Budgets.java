@@ -1,5 +1,6 @@
 package io.redtier.operator.usage;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.SharedConditions.BudgetExceeded;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.MemorySpec;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Decides which namespaces exceed their memory budgets. The decisions are stored in the status of the RedisCluster, so
@@ -75,7 +75,7 @@ public final class Budgets {
         String namespaces = exceeded(status).stream()
                 .map(namespace ->
                         namespace.getName() + " (" + Sizes.format(namespace.getBudgetBytes()) + ")" + expiry(namespace))
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return namespaces.isEmpty()
                 ? Optional.empty()
                 : Optional.of(BudgetExceeded.NAMESPACE_OVER_BUDGET.with(

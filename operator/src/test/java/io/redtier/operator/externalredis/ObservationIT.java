@@ -15,7 +15,6 @@ import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.NeedsServers;
@@ -248,8 +247,7 @@ class ObservationIT {
     private void assertRefused(ExternalRedis external, String reason, String advice) {
         ExternalRedisStatus status = look(external, List.of());
         assertThat(ready(status)).as(message(status, "Ready")).isEqualTo(reason);
-        assertThat(message(status, "Ready")).contains(advice).hasSizeLessThanOrEqualTo(Brief.MOST);
-        assertThat(status.getDetails()).isNull();
+        assertThat(message(status, "Ready")).contains(advice);
     }
 
     private ExternalRedisStatus look(ExternalRedis external, List<AclUser> users) {

@@ -7,7 +7,6 @@ import io.redtier.crds.rediscluster.Mode;
 import io.redtier.operator.externalredis.ExternalAccess.Login;
 import io.redtier.operator.externalredis.ExternalNodes;
 import io.redtier.operator.migration.Compatibility.Target;
-import io.redtier.operator.status.Brief;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.testredis.RedisProcess;
 import java.util.Optional;
@@ -75,7 +74,7 @@ class SourceCheckIT extends MigrationFixture {
         SourceCheck check = SourceCheck.run(source, Optional.of(target));
 
         assertThat(check.condition().reason()).as(check.condition().message()).isEqualTo(reason);
-        assertThat(Brief.of(check.condition().message())).contains(remedy);
+        assertThat(check.condition().message()).contains(remedy);
         assertThat(check.passed()).isEqualTo(reason.equals("ChecksPassed"));
     }
 }

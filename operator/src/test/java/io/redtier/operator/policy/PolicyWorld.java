@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.Operator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
@@ -38,7 +37,6 @@ import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.usage.PolicyUsage;
 import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.threads.NamespaceShares;
@@ -60,7 +58,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -358,13 +355,7 @@ public final class PolicyWorld implements AutoCloseable {
                     .extracting(Condition::getReason)
                     .isEqualTo(reason);
         });
-        // Where it has been shortened, the whole one.
-        return Stream.ofNullable(seen.get().getDetails())
-                .flatMap(List::stream)
-                .filter(detail -> detail.getType().equals(type))
-                .map(ConditionDetail::getMessage)
-                .findFirst()
-                .orElse(find(seen.get(), type).getMessage());
+        return find(seen.get(), type).getMessage();
     }
 
     private PolicyStatus status(Class<? extends HasMetadata> kind, String namespace, String policy) {
@@ -418,7 +409,7 @@ public final class PolicyWorld implements AutoCloseable {
     /** Of all that any test has made the operator tell. */
     private void assertEventsAreShort() {
         assertThat(client.v1().events().inAnyNamespace().list().getItems())
-                .allSatisfy(event -> assertThat(event.getMessage()).isEqualTo(Brief.of(event.getMessage())));
+                .allSatisfy(event -> assertThat(event.getMessage()).hasSizeLessThanOrEqualTo(1024));
     }
 
     @Override

@@ -90,8 +90,7 @@ class ObjectsOfOthersIT {
                             .orElseThrow()
                             .getMessage())
                     .as("Redis runs, and clients of the Service meet somebody else")
-                    .contains("Service shop in namespace taken. Delete or rename that")
-                    .hasSizeLessThanOrEqualTo(200);
+                    .contains("Service shop in namespace taken. Delete or rename that");
             var service = kubernetes.client().services().inNamespace("taken").withName("shop");
             assertThat(service.get().getSpec().getSelector()).isEqualTo(Map.of("app", "mine"));
 

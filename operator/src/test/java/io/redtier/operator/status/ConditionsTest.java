@@ -37,6 +37,17 @@ class ConditionsTest {
     }
 
     @Test
+    void aLongMessageIsWholeAndCausesNoFurtherChange() {
+        String text = "shop-0 " + "waits ".repeat(300) + "for its volume. Provide at least 3 Kubernetes nodes";
+        var found = List.of(isTrue("Degraded", "NodeLost", text));
+
+        List<Condition> first = Conditions.merge(null, found, 1L, FIRST);
+
+        assertThat(first.get(0).getMessage()).isEqualTo(text);
+        assertThat(Conditions.merge(first, found, 1L, LATER)).isEqualTo(first);
+    }
+
+    @Test
     void whatIsNoLongerFoundIsNoLongerSaid() {
         List<Condition> before = Conditions.merge(null, List.of(isTrue("Progressing", "Forming", "")), 1L, FIRST);
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.migration.audit;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.MigrationConditions.CopyIntact;
 import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
@@ -80,11 +81,11 @@ public record CopyDamage(Map<String, NodeDamage> nodes) {
         List<String> losses = new ArrayList<>();
         List<String> remedies = new ArrayList<>();
         if (!skipped.isEmpty()) {
-            losses.add("writes that " + String.join(", ", skipped) + " could not apply");
+            losses.add("writes that " + Listing.names(skipped) + " could not apply");
             remedies.add("fix the error that the Redis log marks as CRITICAL");
         }
         if (!evicted.isEmpty()) {
-            losses.add("keys that " + String.join(", ", evicted) + " evicted");
+            losses.add("keys that " + Listing.names(evicted) + " evicted");
             remedies.add("remove replica-ignore-maxmemory from spec.config");
         }
         return CopyIntact.COPY_DIVERGED.with("the copy lacks " + String.join(", and ", losses) + ". First "

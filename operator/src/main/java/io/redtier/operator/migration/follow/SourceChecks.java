@@ -2,6 +2,7 @@ package io.redtier.operator.migration.follow;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.crds.UseConsent;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
 import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
 import io.redtier.crds.conditions.StatusCondition;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Decides whether a copy may start, without querying the source in every reconciliation. Thread-safe. */
 final class SourceChecks {
@@ -104,7 +104,7 @@ final class SourceChecks {
         String holders = nodes.stream()
                 .filter(node -> node.data().keys() > 0)
                 .map(NodeView::pod)
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         ApprovalRequest erase =
                 new ApprovalRequest(
                 ApprovalKind.OverwriteTarget,

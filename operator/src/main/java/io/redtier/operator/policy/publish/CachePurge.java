@@ -6,6 +6,7 @@ import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.compiler.rules.Resolution.InForce;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition;
@@ -15,6 +16,7 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.TagNames;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -148,7 +150,7 @@ public class CachePurge {
                     CachesNotEmptied.CLUSTER_NOT_READY,
                     problems.entrySet().stream()
                                     .map(problem -> problem.getKey() + ": " + problem.getValue())
-                                    .collect(Collectors.joining("; "))
+                                    .collect(Listing.clauses())
                             + ". The operator retries automatically");
             return new Outcome(last, false, failed.trouble(), Optional.of(RETRY));
         }
@@ -202,7 +204,7 @@ public class CachePurge {
             try {
                 action.accept(endpoint, name);
             } catch (JedisException e) {
-                problems.put(name, cluster.described() + ": " + e.getMessage());
+                problems.put(name, cluster.described() + ": " + Brief.quote(e.getMessage()));
             }
         });
         return problems;

@@ -12,6 +12,7 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.limit.SubjectUsage;
@@ -114,7 +115,7 @@ public class QuotaRequests {
                 status.setResetTime(end.truncatedTo(ChronoUnit.SECONDS).toString());
             }
         } catch (JedisException e) {
-            status.setError(cluster.described() + ": " + e.getMessage() + "; try again later");
+            status.setError(cluster.described() + ": " + Brief.quote(e.getMessage()) + "; try again later");
         }
     }
 }

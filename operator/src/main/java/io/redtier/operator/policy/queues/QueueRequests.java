@@ -97,7 +97,7 @@ final class QueueRequests {
                 changed.accept(request, progress.processed());
             }
         } catch (UnavailableException e) {
-            status.setError(Brief.of(e.getMessage()) + "; the operator retries automatically");
+            status.setError(Brief.quote(e.getMessage()) + "; the operator retries automatically");
         }
     }
 

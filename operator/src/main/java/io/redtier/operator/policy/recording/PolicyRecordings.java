@@ -13,6 +13,7 @@ import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.ClusterEndpoints;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -221,7 +222,7 @@ public class PolicyRecordings {
             try {
                 action.accept(name, endpoint);
             } catch (JedisException e) {
-                problem = cluster.described() + ": " + e.getMessage();
+                problem = cluster.described() + ": " + Brief.quote(e.getMessage());
             }
         }
         return Optional.ofNullable(problem);

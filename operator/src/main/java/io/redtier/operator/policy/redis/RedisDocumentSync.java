@@ -4,6 +4,7 @@ import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
@@ -193,7 +194,7 @@ public final class RedisDocumentSync {
             backoff.succeeded(cluster, host, key);
             return true;
         } catch (JedisException e) {
-            String why = "Redis node " + host + " " + otherwise + ": " + e.getMessage();
+            String why = "Redis node " + host + " " + otherwise + ": " + Brief.quote(e.getMessage());
             problems.put(cluster, why);
             backoff.failed(cluster, host, key, why, e);
             return false;

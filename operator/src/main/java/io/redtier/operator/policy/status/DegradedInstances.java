@@ -2,6 +2,7 @@ package io.redtier.operator.policy.status;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Derives the condition that names the instances that cannot use a Redis node of a policy. Workloads can write any text
@@ -43,8 +43,7 @@ final class DegradedInstances {
             return Optional.empty();
         }
         return Optional.of(InstancesDegraded.REDIS_NODE_UNUSABLE.with(
-                problems.stream().limit(NAMED).collect(Collectors.joining("; "))
-                        + (problems.size() > NAMED ? "; and " + (problems.size() - NAMED) + " more" : "")
+                String.join("; ", Listing.first(problems, NAMED))
                         + ". Check the Redis node, NetworkPolicies, and the instance's log"));
     }
 

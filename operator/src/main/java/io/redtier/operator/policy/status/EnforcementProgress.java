@@ -1,5 +1,6 @@
 package io.redtier.operator.policy.status;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.InstanceReport;
@@ -7,7 +8,6 @@ import io.redtier.runtime.document.PolicyDocument;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Progress of enforcement: how many instances run a document, by their reports. Pure.
@@ -37,27 +37,20 @@ public record EnforcementProgress(int loaded, int total, List<String> lagging) {
                 .sorted(Comparator.comparing(InstanceReport::instance))
                 .toList();
         List<String> words = new ArrayList<>(
-                firstOf(lagging.stream().map(EnforcementProgress::words).toList()));
+                Listing.first(lagging.stream().map(EnforcementProgress::words).toList(), NAMED));
         List<String> silent = instances.silent();
         if (!silent.isEmpty()) {
-            words.add("no report from " + String.join(", ", firstOf(silent))
+            words.add("no report from " + Listing.names(silent, NAMED)
                     + " (no policy document yet, no access to Redis, or not using Redtier)");
         }
         List<String> withoutSidecar = instances.withoutSidecar();
         if (!withoutSidecar.isEmpty()) {
-            words.add("no sidecar in " + String.join(", ", firstOf(withoutSidecar))
+            words.add("no sidecar in " + Listing.names(withoutSidecar, NAMED)
                     + " (fix any cause in the NotIntercepted condition, then recreate the pod)");
         }
         int reporting = instances.reports().size();
         return new EnforcementProgress(
                 reporting - lagging.size(), reporting + silent.size() + withoutSidecar.size(), List.copyOf(words));
-    }
-
-    static List<String> firstOf(List<String> all) {
-        return all.size() <= NAMED
-                ? all
-                : Stream.concat(all.stream().limit(NAMED), Stream.of((all.size() - NAMED) + " more"))
-                        .toList();
     }
 
     /** Whether there are instances and all of them run it. */

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.compiler.rules.Policy;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.IssuerKeysUnavailable;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
@@ -43,7 +44,7 @@ final class IdentityWarnings {
         return problems.isEmpty()
                 ? Optional.empty()
                 : Optional.of(IssuerKeysUnavailable.KEYS_NOT_LOADED.with(
-                        String.join("; ", problems) + ". Check spec.jwt.issuers and the pod's egress rules"));
+                        Listing.clauses(problems) + ". Check spec.jwt.issuers and the pod's egress rules"));
     }
 
     /** Workloads can write any text into their reports. */

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.compiler.rules.PolicyPart;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Finds the instances whose library or sidecar lacks a feature that a policy uses. Pure. */
 final class OutdatedInstances {
@@ -36,7 +36,7 @@ final class OutdatedInstances {
         return instances.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Enforced.INSTANCES_TOO_OLD.with("upgrade the Redtier library or sidecar of "
-                        + firstOf(instances) + ": too old to apply " + firstOf(entries)));
+                        + Listing.names(instances, NAMED) + ": too old to apply " + Listing.names(entries, NAMED)));
     }
 
     private static Map<String, Set<String>> required(PolicyPart part) {
@@ -46,10 +46,5 @@ final class OutdatedInstances {
         part.queues().forEach((name, queue) -> required.put("spec.queues." + name, Features.of(queue)));
         required.values().removeIf(Set::isEmpty);
         return required;
-    }
-
-    private static String firstOf(Collection<String> all) {
-        return all.stream().limit(NAMED).collect(Collectors.joining(", "))
-                + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
     }
 }

@@ -9,6 +9,7 @@ import io.redtier.compiler.rules.Acceptance;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.conditions.PolicyConditions.AncestorsOmitted;
 import io.redtier.crds.conditions.StatusCondition;
@@ -23,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds {@code status.ancestors}, by which the tools of Gateway API read the state of a policy. Pure. */
@@ -72,15 +72,14 @@ public final class PolicyAncestors {
     }
 
     private static StatusCondition tooMany(List<Ancestor> omitted) {
-        String names = omitted.stream()
-                .limit(NAMED)
+        List<String> names = omitted.stream()
                 .map(ancestor -> ancestor.kind() + " " + ancestor.namespace() + "/" + ancestor.name()
                         + (ancestor.section().isEmpty() ? "" : " (section " + ancestor.section() + ")"))
-                .collect(Collectors.joining(", "));
+                .toList();
         return AncestorsOmitted.TOO_MANY_ANCESTORS.with("status.ancestors omits " + omitted.size() + " of "
                 + (LISTED + omitted.size()) + " ancestors, because Gateway API allows " + LISTED
                 + ". The policy still applies to their routes; to list them, split it into several policies. Omitted: "
-                + names + (omitted.size() > NAMED ? " and " + (omitted.size() - NAMED) + " more" : ""));
+                + Listing.names(names, NAMED));
     }
 
     /** An ancestor is not accepted if any of its targets is missing. */

@@ -17,6 +17,7 @@ import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.ConditionType;
 import io.redtier.crds.conditions.EventReason;
 import io.redtier.crds.conditions.EventReasons.PolicyEvent;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** Reports what became of policies: Events for each, metrics for all. */
@@ -239,7 +239,7 @@ public class PolicyReporter {
         events.record(
                 policy,
                 PolicyEvent.CACHES_EMPTIED,
-                "purged " + String.join(", ", emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION
+                "purged " + Listing.names(emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION
                         + "=" + emptied.getRequest());
     }
 
@@ -312,7 +312,7 @@ public class PolicyReporter {
                         + key + " remains on "
                         + problems.entrySet().stream()
                                 .map(problem -> problem.getKey().described() + " (" + problem.getValue() + ")")
-                                .collect(Collectors.joining(", "))
+                                .collect(Listing.names())
                         + "; running instances keep using that policy document until they restart");
     }
 
@@ -327,6 +327,6 @@ public class PolicyReporter {
         return clusters.stream()
                 .filter(cluster -> problems.containsKey(cluster) == failed)
                 .map(ClusterId::described)
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
     }
 }

@@ -8,6 +8,7 @@ import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.StatusCondition;
@@ -103,7 +104,7 @@ public final class PolicyStatuses {
                 ? Optional.empty()
                 : Optional.of(bypasses.get(0)
                         .reason()
-                        .with(bypasses.stream().map(SidecarBypassCheck::message).collect(Collectors.joining("; "))));
+                        .with(bypasses.stream().map(SidecarBypassCheck::message).collect(Listing.clauses())));
     }
 
     private static StatusCondition accepted(Policy policy, Map<PublishResult, Decision> decisions) {
@@ -121,7 +122,7 @@ public final class PolicyStatuses {
         String warnings = decisions.values().stream()
                 .flatMap(decision -> decision.acceptance().warnings().stream())
                 .distinct()
-                .collect(Collectors.joining("; "));
+                .collect(Listing.clauses());
         String notes = acceptance.recommendations().stream()
                 .map(text -> "; note: " + text)
                 .collect(Collectors.joining());
@@ -154,7 +155,7 @@ public final class PolicyStatuses {
         }
         String refusals = decisions.entrySet().stream()
                 .flatMap(entry -> entry.getKey().refusal().stream().map(words -> refusal(entry, words)))
-                .collect(Collectors.joining("; "));
+                .collect(Listing.clauses());
         if (!refusals.isEmpty()) {
             return Enforced.PUBLISH_REFUSED.with(
                     refusals + ". Fix the cause of the rejection; the operator retries automatically");
@@ -167,12 +168,12 @@ public final class PolicyStatuses {
                     RejectedWrites.consequence(policy.part().limits().values(), problems)
                             + problems.entrySet().stream()
                                     .map(problem -> problem.getKey().described() + ": " + problem.getValue())
-                                    .collect(Collectors.joining("; ")));
+                                    .collect(Listing.clauses()));
         }
         String earlier = decisions.entrySet().stream()
                 .filter(entry -> entry.getValue().inForce() == InForce.EARLIER)
                 .map(entry -> PublishedNames.text(entry.getKey().workload()))
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         if (!earlier.isEmpty()) {
             return Enforced.NOT_ACCEPTED.with("an earlier version of this policy is in effect for " + earlier
                     + "; see the Accepted condition for why this version is not");
@@ -180,7 +181,7 @@ public final class PolicyStatuses {
         String nowhere = decisions.entrySet().stream()
                 .filter(entry -> entry.getValue().inForce() == InForce.NOTHING)
                 .map(entry -> PublishedNames.text(entry.getKey().workload()))
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         if (!nowhere.isEmpty()) {
             return Enforced.NOT_ACCEPTED.with(
                     "this policy is not in effect for " + nowhere + "; see the Accepted condition");
@@ -216,10 +217,10 @@ public final class PolicyStatuses {
                             + entry.getValue().total() + " instances of " + entry.getKey()
                             + " have loaded the policy: "
                             + String.join("; ", entry.getValue().lagging()))
-                    .collect(Collectors.joining(". ")));
+                    .collect(Listing.clauses()));
         }
         if (!silent.isEmpty()) {
-            return Enforced.NOT_REPORTED.with("no instance of " + String.join(", ", silent.keySet())
+            return Enforced.NOT_REPORTED.with("no instance of " + Listing.names(silent.keySet())
                     + " is reporting. To report, an instance must use the Redtier library, mount the"
                     + " policy document and reach its Redis");
         }
@@ -228,7 +229,7 @@ public final class PolicyStatuses {
         }
         return Enforced.ENFORCED.with(complete.entrySet().stream()
                 .map(entry -> coverage(entry.getValue().total()) + " of " + entry.getKey())
-                .collect(Collectors.joining(", ", "", ignoredPods(publishResults.keySet()))));
+                .collect(Listing.names()) + ignoredPods(publishResults.keySet()));
     }
 
     private static String coverage(int instances) {
@@ -246,7 +247,7 @@ public final class PolicyStatuses {
         return pods.isEmpty()
                 ? ""
                 : "; ready pods without a report are not counted: "
-                        + String.join(", ", EnforcementProgress.firstOf(pods))
+                        + Listing.names(pods)
                         + ". If they use Redtier, check their access to Redis";
     }
 

@@ -4,6 +4,7 @@ import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.compiler.warnings.SpecConditions;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.ClientsCountAsOne;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Conditions that say what a policy does not do although it is accepted; they are there while that is so. Pure. */
 final class PolicyWarnings {
@@ -40,7 +40,7 @@ final class PolicyWarnings {
                 .entrySet().stream()
                         .filter(limit -> looksAtAddress(limit.getValue()))
                         .map(limit -> "spec.limits." + limit.getKey())
-                        .collect(Collectors.joining(", "));
+                        .collect(Listing.names());
         if (limits.isEmpty()) {
             return Optional.empty();
         }
@@ -70,7 +70,7 @@ final class PolicyWarnings {
         String where =
                 policy.options().topKeys() ? " (" + proxies.first() + (proxies.size() > 1 ? " and others)" : ")") : "";
         return Optional.of(ClientsCountAsOne.PROXY_NOT_TRUSTED.with(
-                limits + ": clients of " + String.join(", ", workloads) + " behind an untrusted proxy" + where
+                limits + ": clients of " + Listing.names(workloads) + " behind an untrusted proxy" + where
                         + " count as one client. If the proxy is yours, add its network to "
                         + String.join(" and ", settings)));
     }

@@ -3,13 +3,13 @@ package io.redtier.operator.policy.status;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PublishedNames;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.model.PublishResult;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Builds the status of a CachePolicy with only a key prefix, whose clients send no reports. Pure. */
 public final class PrefixOnlyStatus {
@@ -32,7 +32,7 @@ public final class PrefixOnlyStatus {
                 + policy.options().keyPrefix() + "\" are in "
                 + results.stream()
                         .map(result -> "Secret " + PublishedNames.bindingSecret(result.workload()))
-                        .collect(Collectors.joining(", ")));
+                        .collect(Listing.names()));
     }
 
     /** Returns a warning if the Redis of a prefix-only policy cannot restrict workloads to their prefixes. */

@@ -1,12 +1,12 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.compiler.rules.ClusterId;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.OnRedisFailure;
 import java.util.Collection;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Says what happens to the limits of a policy while their Redis rejects writes. Pure. */
 final class RejectedWrites {
@@ -26,7 +26,7 @@ final class RejectedWrites {
                 .distinct()
                 .sorted()
                 .map(RejectedWrites::effect)
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return effects.isEmpty() ? "" : "the limits do not apply while Redis rejects writes (" + effects + "); ";
     }
 

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.status;
 
 import io.redtier.compiler.rules.Policy;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.ResponsesNotCached;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
@@ -42,7 +43,7 @@ public final class WithheldResponses {
                 .toList();
         return Optional.of(ResponsesNotCached.NOT_MARKED_BY_APP.with(
                 "responses to requests with cookies are not cached. If all users may share them, send"
-                        + " Cache-Control: public from the app, or set All in " + String.join(" and ", fields)
+                        + " Cache-Control: public from the app, or set All in " + Listing.names(fields)
                         + "; if not, set Anonymous"));
     }
 

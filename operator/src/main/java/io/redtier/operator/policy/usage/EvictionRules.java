@@ -84,7 +84,7 @@ final class EvictionRules {
 
     static UsageAdvice stalled(String problem) {
         UsageAdvice advice = new UsageAdvice();
-        advice.setFinding(Brief.of("The operator cannot evict cached values: " + problem + "."));
+        advice.setFinding("The operator cannot evict cached values: " + Brief.quote(problem) + ".");
         advice.setAction("Check the condition Ready, find the owners of the memory with kubectl redtier top -A, or"
                 + " give Redis more memory.");
         return advice;

@@ -247,7 +247,7 @@ public class UsageMonitor {
                     pause = progress.sampler.isInPass() ? Duration.ZERO : pause;
                 }
             } catch (CompletionException e) {
-                latest.failed(cluster, Brief.of(String.valueOf(e.getCause().getMessage())), clock.instant());
+                latest.failed(cluster, Brief.quote(e.getCause().getMessage()), clock.instant());
                 // The status shows the cause once the estimates are old.
                 Logger.Level level = e.getCause() instanceof JedisException ? Logger.Level.DEBUG : Logger.Level.WARN;
                 LOG.logf(

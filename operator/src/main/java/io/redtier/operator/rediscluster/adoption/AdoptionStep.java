@@ -19,6 +19,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.resources.Informers;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
@@ -138,7 +139,7 @@ public final class AdoptionStep {
         Outcome blocked = block(
                 found.cluster(),
                 "cannot adopt " + object.getKind() + " " + object.getMetadata().getName() + ", and will retry: "
-                        + (ServerRefusal.is(e) ? ServerRefusal.advice(e) : e.getMessage()));
+                        + (ServerRefusal.is(e) ? ServerRefusal.advice(e) : Brief.quote(e.getMessage())));
         // Failovers must not depend on one object.
         return Optional.of(blocked).filter(any -> !found.isRunning());
     }

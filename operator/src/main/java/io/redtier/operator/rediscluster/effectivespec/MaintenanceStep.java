@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.effectivespec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.MaintenancePending;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -19,7 +20,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Has changes that disrupt clients wait for the maintenance window: while it is closed, pods keep their template and a Redis
@@ -113,7 +113,7 @@ public final class MaintenanceStep {
         return Optional.of(reason.with(next + "; postponed: "
                 + deferred.stream()
                         .map(step -> step.describe() + " (" + step.reason() + ")")
-                        .collect(Collectors.joining(", "))
+                        .collect(Listing.names())
                 + ". To apply now: kubectl annotate rdc "
                 + cluster.getMetadata().getName() + " -n "
                 + cluster.getMetadata().getNamespace() + " --overwrite " + MaintenanceWindow.ANNOTATION

@@ -25,6 +25,7 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.ReplacePod;
 import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
+import io.redtier.operator.status.Brief;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -135,7 +136,7 @@ public class PlanExecution {
             } catch (JedisException | KubernetesClientException e) {
                 cooldown.failed(step);
                 return new Outcome(
-                        done, Optional.of(step.describe() + " failed and will be retried: " + e.getMessage()));
+                        done, Optional.of(step.describe() + " failed and will be retried: " + Brief.quote(e.getMessage())));
             }
             cooldown.done(step);
             LOG.infof("%s: %s", step.describe(), step.reason());

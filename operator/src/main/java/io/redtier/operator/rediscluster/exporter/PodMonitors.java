@@ -9,6 +9,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -79,7 +80,7 @@ public final class PodMonitors {
             if (wanted.isEmpty()) {
                 // Where the operator may not look, it has written none.
                 boolean none = unknown || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
-                return none ? Optional.empty() : Optional.of("the PodMonitor cannot be deleted: " + e.getMessage());
+                return none ? Optional.empty() : Optional.of("the PodMonitor cannot be deleted: " + Brief.quote(e.getMessage()));
             }
             return Optional.of(
                     unknown

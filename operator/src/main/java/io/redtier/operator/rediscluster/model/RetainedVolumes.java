@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.model;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -15,7 +16,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,14 +132,12 @@ public record RetainedVolumes(List<KeptVolume> all) {
                 ConfigurationApplied.VOLUMES_OF_ANOTHER_MODE,
                 "the volumes retained from a previous RedisCluster " + name + " hold data in " + held + " mode, which "
                         + cluster.getSpec().getMode() + " mode cannot read: "
-                        + others.stream().map(KeptVolume::name).collect(Collectors.joining(", "))
+                        + others.stream().map(KeptVolume::name).collect(Listing.names())
                         + ". No pods are started, and the volumes are unchanged."
-                        + " Only if you no longer need the data: kubectl delete pvc -n " + namespace + " -l "
-                        + Labels.CLUSTER + "="
-                        + name
-                        // Last, for that is what a short message keeps.
-                        + ". To keep the data: kubectl delete rdc " + name + " -n " + namespace
-                        + ", and apply it with mode: " + held));
+                        + " To keep the data: kubectl delete rdc " + name + " -n " + namespace
+                        + ", and apply it with mode: " + held
+                        + ". Only if you no longer need the data: kubectl delete pvc -n " + namespace + " -l "
+                        + Labels.CLUSTER + "=" + name));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.AggregatedOperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.compiler.directives.RefusedDirectives;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -23,6 +24,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
 import java.util.Collection;
@@ -30,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** Errors that keep a spec from being applied, for people. Stateless. */
@@ -85,7 +86,7 @@ public final class BlockingErrors {
         LOG.warn("Could not apply the resources of a RedisCluster", e);
         return new BlockingError(
                 ConfigurationApplied.APPLY_FAILED,
-                "applying the spec failed and will be retried automatically: " + e.getMessage());
+                "applying the spec failed and will be retried automatically: " + Brief.quote(e.getMessage()));
     }
 
     /** The error that follows from conflicts among {@code failures}; empty when a retry can overcome them. */
@@ -111,7 +112,7 @@ public final class BlockingErrors {
                 .map(object -> object.getKind() + " " + object.getMetadata().getName())
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return taken.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(
@@ -150,7 +151,7 @@ public final class BlockingErrors {
                 .map(failure -> ServerRefusal.advice((KubernetesClientException) failure))
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining("; "));
+                .collect(Listing.clauses());
         return Optional.of(new BlockingError(
                 ConfigurationApplied.APPLY_REFUSED,
                 "the API server rejected part of the spec (the rest is applied): " + words

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.observation;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -178,7 +179,7 @@ public record ClusterState(
                 .toList();
         return rejecting.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new BlockingError(Ready.WRITES_REJECTED, String.join("; ", rejecting)));
+                : Optional.of(new BlockingError(Ready.WRITES_REJECTED, Listing.clauses(rejecting)));
     }
 
     private String whyRejecting(NodeView primary) {
@@ -198,7 +199,7 @@ public record ClusterState(
                 : Optional.of(new BlockingError(
                         Ready.SLOTS_UNSERVED,
                         "these primaries answer CLUSTERDOWN, because they cannot reach enough of the other primaries: "
-                                + String.join(", ", down)));
+                                + Listing.names(down)));
     }
 
     /** Whether the primary, or all primaries, of the cluster are ready. */

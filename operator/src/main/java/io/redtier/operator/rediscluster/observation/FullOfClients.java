@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Redis nodes that reject the operator's connection because they have reached {@code maxclients}. The planners treat
@@ -34,7 +34,7 @@ public final class FullOfClients {
 
     /** Returns the cause and the remedy; empty if there is no such node. */
     public static Optional<String> describe(List<NodeView> nodes) {
-        String pods = among(nodes).stream().map(NodeView::pod).collect(Collectors.joining(", "));
+        String pods = among(nodes).stream().map(NodeView::pod).collect(Listing.names());
         return pods.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Redis in " + pods + " rejects new connections, including the operator's, as it does at"

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.status.ServerRefusal;
@@ -32,7 +33,7 @@ public final class UnreadyNodes {
         return Stream.concat(pods.data().stream(), pods.sentinels().stream())
                 .filter(pod -> !pod.machine().isEmpty() && !pods.ready().contains(pod.name()))
                 .collect(Collectors.groupingBy(
-                        PodRef::machine, TreeMap::new, Collectors.mapping(PodRef::name, Collectors.joining(", "))))
+                        PodRef::machine, TreeMap::new, Collectors.mapping(PodRef::name, Listing.names())))
                 .entrySet()
                 .stream()
                 .filter(node -> forbidden.getIfPresent(node.getKey()) == null)

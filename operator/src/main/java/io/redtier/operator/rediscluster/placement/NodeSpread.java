@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.placement;
 
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.PodsSpread;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SentinelSpec;
@@ -87,7 +88,7 @@ public final class NodeSpread implements ConditionSource {
         }
         if (!voters.risks().isEmpty()) {
             return Optional.of(PodsSpread.MAJORITY_ON_ONE_NODE.with(
-                    String.join("; ", voters.risks()) + ": if that Kubernetes node fails, automatic failover does not"
+                    Listing.clauses(voters.risks()) + ": if that Kubernetes node fails, automatic failover does not"
                             + " work, because it needs a " + (ClusterSpec.isSharded(cluster) ? "majority" : "quorum")
                             + " of " + voters.needed() + " " + voters.name() + ". " + advice(cluster, voters)
                             + partitionRisk(cluster)));
@@ -101,7 +102,6 @@ public final class NodeSpread implements ConditionSource {
                 : Optional.empty();
     }
 
-    /** A shortened message keeps its last sentence. */
     private static String partitionRisk(RedisCluster cluster) {
         return ClusterSpec.hasSentinels(cluster)
                         && ClusterSpec.topology(cluster).confirmsAutomatically()
@@ -110,14 +110,19 @@ public final class NodeSpread implements ConditionSource {
                 : "";
     }
 
+    private static String names(List<Group> groups) {
+        List<String> names = groups.stream().map(Group::name).toList();
+        return names.size() <= 3 ? String.join(" and ", names) : Listing.names(names);
+    }
+
     private static String where(List<Group> together) {
         Map<String, List<Group>> byNode = together.stream()
                 .collect(Collectors.groupingBy(
                         group -> group.pods().get(0).machine(), TreeMap::new, Collectors.toList()));
         return byNode.entrySet().stream()
-                .map(entry -> entry.getValue().stream().map(Group::name).collect(Collectors.joining(" and "))
+                .map(entry -> names(entry.getValue())
                         + " on node " + entry.getKey())
-                .collect(Collectors.joining("; "));
+                .collect(Listing.clauses());
     }
 
     private static String advice(RedisCluster cluster, Voters voters) {

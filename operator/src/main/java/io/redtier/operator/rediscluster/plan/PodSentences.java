@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.plan;
 
+import io.redtier.crds.conditions.Listing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class PodSentences {
         return pods.entrySet().stream()
                 .map(entry -> entry.getValue().size() == 1
                         ? entry.getValue().get(0) + " " + entry.getKey()
-                        : entry.getKey().replaceFirst("^is ", "") + ": " + String.join(", ", entry.getValue()))
+                        : entry.getKey().replaceFirst("^is ", "") + ": " + Listing.names(entry.getValue()))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.operator.admission.Amounts;
 import io.redtier.operator.rediscluster.model.RedisContainer;
 import io.redtier.operator.rediscluster.rollout.ResourceChange;
+import io.redtier.operator.status.Brief;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
 
     /** Returns why the kubelet does not resize the pod; empty unless it has judged the latest request. */
     Optional<String> blocker() {
-        return pending().or(this::failure).map(condition -> condition.getReason() + ": " + condition.getMessage());
+        return pending().or(this::failure).map(condition -> condition.getReason() + ": " + Brief.quote(condition.getMessage()));
     }
 
     /** Returns whether the kubelet has accepted the resize, and cannot apply it. */

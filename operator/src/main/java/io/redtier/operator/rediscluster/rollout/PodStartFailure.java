@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
+import io.redtier.operator.status.Brief;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +94,7 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
         boolean passing = PASSING.contains(reason) || BUSY.matcher(message).find();
         return BEGINNINGS.contains(reason)
                 ? Optional.empty()
-                : Optional.of(new PodStartFailure(reason, message, LASTING.contains(reason) || !passing));
+                : Optional.of(new PodStartFailure(reason, Brief.quote(message), LASTING.contains(reason) || !passing));
     }
 
     private static String lastEnd(ContainerStatus container) {
@@ -122,7 +123,7 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
         }
         int last = lines.size() - 1;
         boolean quoted = last > 0 && lines.get(last - 1).startsWith(QUOTE);
-        return " and logged: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + lines.get(last);
+        return " and logged: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + Brief.quote(lines.get(last));
     }
 
     private static Optional<PodStartFailure> unschedulable(Pod pod) {
@@ -130,7 +131,7 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
                 .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
                 .findFirst()
                 .map(c -> new PodStartFailure(
-                        Objects.toString(c.getReason(), "Unschedulable"), Objects.toString(c.getMessage(), ""), false));
+                        Objects.toString(c.getReason(), "Unschedulable"), Brief.quote(Objects.toString(c.getMessage(), "")), false));
     }
 
     /** For people. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.rollout;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.ReplicationGroup;
 import io.redtier.operator.rediscluster.plan.Step;
@@ -320,7 +321,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         long done = pods().filter(RollingPod::isDone).count();
         String waits = pods().filter(pod -> !pod.ready() || pod.terminating())
                 .map(RollingPod::name)
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return done + " of " + total + " pods run with the new template"
                 + (waits.isEmpty() ? "" : "; waiting for " + waits);
     }

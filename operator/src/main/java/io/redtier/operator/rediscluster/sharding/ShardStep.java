@@ -1,9 +1,9 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A step on a Redis Cluster, which can be repeated. Immutable. */
@@ -187,7 +187,7 @@ public sealed interface ShardStep extends Step {
         @Override
         public String describe() {
             return "Forget " + id.substring(0, Math.min(8, id.length())) + " on "
-                    + nodes.stream().map(ShardNode::pod).collect(Collectors.joining(", "));
+                    + nodes.stream().map(ShardNode::pod).collect(Listing.names());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.status;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -26,7 +27,7 @@ final class UnconfiguredNodes {
             return condition;
         }
         return ConfigurationApplied.NODES_UNREACHABLE.with("the configuration is not confirmed on "
-                + String.join(", ", missed) + ": "
+                + Listing.names(missed) + ": "
                 + FullOfClients.describe(nodes).orElse("the operator cannot reach Redis there, and keeps trying"));
     }
 

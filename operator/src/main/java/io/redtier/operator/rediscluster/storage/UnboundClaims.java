@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Replaces PersistentVolumeClaims without a volume, so that a StorageClass can be corrected; also those that an earlier
@@ -78,7 +78,7 @@ public final class UnboundClaims {
         String names = outdated.claims().stream()
                 .map(claim -> claim.getMetadata().getName())
                 .sorted()
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         try {
             remove(cluster, outdated, context);
         } catch (KubernetesClientException e) {

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.storage;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.model.BlockingError;
@@ -93,6 +94,6 @@ public final class VolumeClasses {
                 .map(claim -> claim.getMetadata().getName() + " (StorageClass "
                         + claim.getSpec().getStorageClassName() + ")")
                 .sorted()
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
     }
 }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -158,7 +159,7 @@ public final class VolumeExpansion {
         return new BlockingError(
                 ConfigurationApplied.VOLUMES_NOT_RESIZED,
                 "the volumes are unchanged, because the API server rejected their expansion to " + wanted + ": "
-                        + String.join("; ", refusals)
+                        + Listing.clauses(refusals)
                         + ". Set allowVolumeExpansion: true in their StorageClass if its driver supports it, or "
                         + "move the data to a new RedisCluster; all other changes are applied, and the operator "
                         + "retries every "
@@ -171,7 +172,7 @@ public final class VolumeExpansion {
                 .filter(claim -> isLess(capacity(claim), wanted))
                 .map(claim -> claim.getMetadata().getName() + " has " + capacity(claim))
                 .sorted()
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return small.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new BlockingError(

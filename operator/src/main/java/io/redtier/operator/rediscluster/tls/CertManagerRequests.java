@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.status.Brief;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,7 @@ final class CertManagerRequests {
             return Optional.of(
                     e.getCode() == 404
                             ? "cert-manager is not installed; install it, or remove certManager"
-                            : "cannot request a certificate from cert-manager: " + e.getMessage());
+                            : "cannot request a certificate from cert-manager: " + Brief.quote(e.getMessage()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.redtier.crds.conditions.FeatureConditions.CertificatesValid;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.TlsSpec;
@@ -38,12 +39,12 @@ public final class CertificateCondition {
                     "the current certificates stay in use until the new CA is trusted by "
                             + (distrusting.isEmpty()
                                     ? "the clients, which receive it in their binding"
-                                    : String.join(", ", distrusting)));
+                                    : Listing.names(distrusting)));
         }
         return outdated.isEmpty()
                 ? CertificatesValid.VALID.with("the certificate is valid until " + end + previousCa(files, distrusting))
                 : CertificatesValid.RENEWING.with(
-                        "a renewed certificate is being distributed to " + String.join(", ", outdated)
+                        "a renewed certificate is being distributed to " + Listing.names(outdated)
                                 + "; pods receive it within two minutes" + previousCa(files, distrusting));
     }
 
@@ -58,7 +59,7 @@ public final class CertificateCondition {
         }
         return distrusting.isEmpty()
                 ? ""
-                : "; the previous CA may still be trusted by " + String.join(", ", distrusting);
+                : "; the previous CA may still be trusted by " + Listing.names(distrusting);
     }
 
     private static String remedy(TlsSpec tls) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.users;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.acl.AclUser;
@@ -41,7 +42,7 @@ public final class UserReport {
         if (!problems.isEmpty()) {
             return problems.get(0)
                     .reason()
-                    .with(problems.stream().map(Problem::message).collect(Collectors.joining("; "))
+                    .with(problems.stream().map(Problem::message).collect(Listing.clauses())
                             + "; until this is fixed, nodes keep the user's previous "
                             + "definition, and all other users are applied");
         }
@@ -58,11 +59,11 @@ public final class UserReport {
                     pods.isEmpty()
                             ? "there are no nodes yet"
                             : "these pods may lack some users and will be updated as soon as they respond: "
-                                    + String.join(", ", behind));
+                                    + Listing.names(behind));
         }
         List<String> given = plan.given().users().stream().map(AclUser::name).toList();
         return UsersApplied.APPLIED.with("every node has the operator's own users"
-                + (given.isEmpty() ? "" : ", those of spec.auth.users (" + String.join(", ", given) + ")")
+                + (given.isEmpty() ? "" : ", those of spec.auth.users (" + Listing.names(given) + ")")
                 + " and those of "
                 + plan.workloads().stream()
                         .filter(user -> !user.name().equals(ClientUser.NAME))

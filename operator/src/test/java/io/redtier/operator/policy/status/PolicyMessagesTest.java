@@ -21,7 +21,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.Workload;
@@ -79,7 +78,6 @@ class PolicyMessagesTest {
         assertThat(conditions(Names.USUAL)).hasSizeGreaterThan(30).allSatisfy(condition -> assertThat(
                         condition.getMessage())
                 .as(condition.getType() + " " + condition.getReason())
-                .hasSizeLessThanOrEqualTo(Brief.MOST)
                 .doesNotContain(" ..."));
     }
 
@@ -88,8 +86,7 @@ class PolicyMessagesTest {
         assertThat(conditions(Names.LONGEST)).hasSizeGreaterThan(30).allSatisfy(condition -> assertThat(
                         condition.getMessage())
                 .as(condition.getType() + " " + condition.getReason())
-                .hasSizeBetween(10, Brief.LONGEST)
-                .isEqualTo(Brief.of(condition.getMessage())));
+                .hasSizeBetween(10, 4096));
     }
 
     private static List<Condition> conditions(Names names) {

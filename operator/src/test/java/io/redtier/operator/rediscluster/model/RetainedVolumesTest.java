@@ -13,7 +13,6 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote;
 import io.redtier.operator.rediscluster.model.RetainedVolumes.VolumeNote.State;
 import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
-import io.redtier.operator.status.Brief;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -93,10 +92,9 @@ class RetainedVolumesTest {
                         "data-shop-0, data-shop-1",
                         "mode: Cluster",
                         "kubectl delete pvc -n shop -l redtier.io/cluster=shop");
-        assertThat(Brief.of(message))
-                .as("at a glance people learn how to have their data, not how to lose it")
-                .endsWith("apply it with mode: Cluster")
-                .doesNotContain("delete pvc");
+        assertThat(message)
+                .as("the remedy that keeps the data comes first")
+                .containsSubsequence("apply it with mode: Cluster", "Only if you no longer need the data", "delete pvc");
         assertThat(kept.otherMode(persistent(Specs.sharded()))).isEmpty();
         assertThat(kept(replica(0)).otherMode(persistent(Specs.standalone()))).isEmpty();
         assertThat(kept(replica(0)).otherMode(persistent(Specs.sharded()))).isPresent();

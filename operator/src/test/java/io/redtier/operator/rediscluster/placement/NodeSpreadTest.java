@@ -10,7 +10,6 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.PodPlacement;
-import io.redtier.operator.status.Brief;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +47,7 @@ class NodeSpreadTest {
                 .startsWith("False MajorityOnOneNode 2 of 3 sentinels on node c: if that Kubernetes node fails,"
                         + " automatic failover does not work, because it needs a quorum of 2 sentinels.")
                 .contains("Provide at least 3 Kubernetes nodes")
-                .satisfies(message -> assertThat(Brief.of(message)).contains("clients on that node can be lost"));
+                .contains("clients on that node can be lost");
     }
 
     @Test

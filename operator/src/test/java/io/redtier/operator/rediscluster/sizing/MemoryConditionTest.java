@@ -9,7 +9,6 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.Namespaces;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.status.Brief;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +35,6 @@ class MemoryConditionTest {
 
     private Optional<String> condition(Instant now, Pod... pods) {
         Optional<StatusCondition> found = MemoryCondition.of(cluster, List.of(pods), now);
-        found.ifPresent(one -> assertThat(one.message()).hasSizeLessThanOrEqualTo(Brief.MOST));
         return found.map(one -> one.reason() + ": " + one.message());
     }
 
