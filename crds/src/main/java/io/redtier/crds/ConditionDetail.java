@@ -7,7 +7,7 @@ import lombok.AllArgsConstructor;
 import lombok.Data;
 import lombok.NoArgsConstructor;
 
-/** The whole message of a condition that has a short one. Every property is explained by its description. */
+/** A copy of the long message of a condition. Every property is explained by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Data
 @NoArgsConstructor

@@ -85,7 +85,6 @@ public class PolicyStatus {
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "The full messages of conditions whose message was truncated. An entry is kept as long as its condition "
-                    + "is unchanged.")
+            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
     private List<ConditionDetail> details;
 }

@@ -144,7 +144,6 @@ public class RedisClusterStatus {
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "The full messages of conditions whose message was truncated, including commands for diagnosis and "
-                    + "repair. An entry is kept as long as its condition is unchanged.")
+            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
     private List<ConditionDetail> details;
 }

@@ -17,8 +17,9 @@ public final class ConditionReference {
         return """
                 ## Conditions and reasons
 
-                The message of a condition names the affected objects and the remedy. Long messages are truncated, and `status.details` has the
-                full text. A reason with "Stalled" in the Status column also sets the condition [`Stalled`](#stalled).
+                The message of a condition names the affected objects and the remedy. A long list ends with a count, such as "and 4 more".
+                Messages are truncated only at the limits of Kubernetes: 32 KiB for a condition, and 1 KiB for an Event.
+                A reason with "Stalled" in the Status column also sets the condition [`Stalled`](#stalled).
                 """
                 + section("RedisCluster conditions", RedisClusterConditions.class)
                 + section("Conditions of RedisCluster features", FeatureConditions.class)
