@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.eviction;
 
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -61,7 +62,7 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
                 "lower maxmemory anyway",
                 evicts() ? "the keys that Redis evicts to fit the new maxmemory" : "");
         String finding = full.isEmpty()
-                ? "the memory use of " + String.join(", ", unobserved) + " is unknown"
+                ? "the memory use of " + Listing.names(unobserved) + " is unknown"
                 : "the data of " + String.join(", ", full) + " exceeds the new maxmemory";
         return harm(policies)
                 .filter(any -> !approval.isTaken(ClusterSpec.approved(cluster)))
@@ -105,7 +106,7 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
         }
         if (evicted == 0) {
             return Optional.of("the lower maxmemory may evict keys, whose number is unknown while "
-                            + String.join(", ", unobserved) + " cannot be asked" + REMEDY)
+                            + Listing.names(unobserved) + " cannot be asked" + REMEDY)
                     .filter(any -> !unobserved.isEmpty());
         }
         return Optional.of((byShards > byMemory ? "the scale-in to " + shards + " shards" : "the lower maxmemory")

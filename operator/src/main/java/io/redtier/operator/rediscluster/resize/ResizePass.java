@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.resize;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.Amounts;
@@ -258,7 +259,7 @@ final class ResizePass {
                 .findFirst()
                 .map(why -> new BlockingError(
                         ConfigurationApplied.RESIZE_PENDING,
-                        "Kubernetes cannot resize " + String.join(", ", blocked.keySet()) + " (" + why
+                        "Kubernetes cannot resize " + Listing.names(blocked.keySet()) + " (" + why
                                 + "). Redis keeps running. " + remedy));
         String names = String.join(", ", needingApproval.keySet());
         String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.status;
 
 import io.redtier.crds.conditions.FeatureConditions.MemoryAtRisk;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.crds.conditions.RedisClusterConditions.Progressing;
@@ -76,7 +77,7 @@ public final class ClusterConditions {
         if (ClusterSpec.isPaused(cluster)) {
             return Progressing.PAUSED.with("spec.paused is set: the operator makes no changes until it is removed");
         }
-        String steps = found.plan().steps().stream().map(Step::describe).collect(Collectors.joining(", "));
+        String steps = found.plan().steps().stream().map(Step::describe).collect(Listing.names());
         if (found.rollingOut()) {
             String how = found.rollout().rollingUpdate().describe() + transfers(found);
             if (steps.isEmpty() && found.observation().approvalNeeded().isPresent()) {
@@ -97,7 +98,7 @@ public final class ClusterConditions {
     }
 
     private static String transfers(ClusterState found) {
-        return found.observation().transfers().describe().stream()
+        return Listing.first(found.observation().transfers().describe()).stream()
                 .map(what -> "; " + what)
                 .collect(Collectors.joining());
     }
@@ -132,7 +133,7 @@ public final class ClusterConditions {
         }
         if (!found.limited().isEmpty()) {
             return Degraded.TYPE.because(
-                    found.limited().get(0).issue().orElseThrow().reason(), String.join("; ", limits(found)));
+                    found.limited().get(0).issue().orElseThrow().reason(), Listing.clauses(limits(found)));
         }
         Optional<Problem> volumes = found.faults().deletedClaims();
         if (volumes.isPresent()
@@ -149,12 +150,12 @@ public final class ClusterConditions {
         }
         List<String> loops = found.observation().transfers().describeLoops();
         if (!loops.isEmpty()) {
-            return Degraded.SYNC_LOOP.with(String.join("; ", loops));
+            return Degraded.SYNC_LOOP.with(Listing.clauses(loops));
         }
         if (found.observation().health().resizing()) {
             return ClusterSpec.isSharded(cluster)
                     ? Degraded.RESHARDING.with("shards are being added or removed; every slot has its replicas")
-                    : Degraded.SCALING_IN.with(String.join("; ", found.shortcomings()) + transfers(found));
+                    : Degraded.SCALING_IN.with(Listing.clauses(found.shortcomings()) + transfers(found));
         }
         boolean isPlanned = found.rolloutHealth().planned()
                 && found.faults().unreadyNodes().isEmpty()
@@ -208,6 +209,7 @@ public final class ClusterConditions {
         return found.faults().deletedClaims().map(problem -> problem.reason().with(withApprovals(problem, cluster)));
     }
 
+    /** Lists every shortcoming, because {@link ShardedEvents} finds unfinished slot migrations in this message. */
     private static StatusCondition topologyHealthy(ClusterState found) {
         return found.shortcomings().isEmpty()
                 ? TopologyHealthy.COMPLETE.with("every Redis node has its expected role")
@@ -231,7 +233,7 @@ public final class ClusterConditions {
         }
         List<String> troubles = found.rollout().rollingUpdate().troubles();
         if (!troubles.isEmpty()) {
-            return ConfigurationApplied.PODS_FAILING.with(String.join("; ", troubles)
+            return ConfigurationApplied.PODS_FAILING.with(Listing.clauses(troubles)
                     + ". Correct the spec (version, image, resources, config) or the objects that it"
                     + " references; for details, run: kubectl describe pods -l " + Labels.CLUSTER + "="
                     + cluster.getMetadata().getName() + " -n "
@@ -278,7 +280,7 @@ public final class ClusterConditions {
         String pods = found.nodes().stream()
                 .filter(node -> node.uid().isEmpty())
                 .map(NodeView::pod)
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         return pods.isEmpty()
                 ? Optional.empty()
                 : Optional.of("pods not created yet: " + pods + "; if this persists, run: kubectl describe statefulset "
@@ -294,22 +296,22 @@ public final class ClusterConditions {
     }
 
     private static String missing(RedisCluster cluster, ClusterState found) {
-        List<String> all = new ArrayList<>(found.faults().unreadyNodes());
-        all.addAll(limits(found));
+        List<String> all = new ArrayList<>(Listing.first(found.faults().unreadyNodes()));
+        all.addAll(Listing.first(limits(found)));
         found.error().ifPresent(error -> all.add(error.message()));
         List<String> troubles = found.rollout().rollingUpdate().troubles();
         // Pods that only take their time to start call for nobody's leave.
         found.plan()
                 .problems()
                 .forEach(problem -> all.add(troubles.isEmpty() ? problem.message() : withApprovals(problem, cluster)));
-        all.addAll(troubles);
-        all.addAll(found.shortcomings());
-        all.addAll(found.observation().transfers().describe());
+        all.addAll(Listing.first(troubles));
+        all.addAll(Listing.first(found.shortcomings()));
+        all.addAll(Listing.first(found.observation().transfers().describe()));
         absent(cluster, found).ifPresent(all::add);
         String unready = found.nodes().stream()
                 .filter(node -> !found.readyPods().contains(node.pod()))
                 .map(node -> node.pod())
-                .collect(Collectors.joining(", "));
+                .collect(Listing.names());
         if (all.isEmpty() && !unready.isEmpty()) {
             all.add("not ready: " + unready);
         }
