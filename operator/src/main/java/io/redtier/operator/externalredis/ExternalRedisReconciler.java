@@ -16,6 +16,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.usage.ClusterUsageStatus;
@@ -137,7 +138,7 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     private void report(ExternalRedis external, ExternalRedisStatus status, Look look) {
         if (!look.changes().isEmpty()) {
-            events.record(external, ClusterEvent.USERS_CHANGED, String.join("; ", look.changes()));
+            events.record(external, ClusterEvent.USERS_CHANGED, look.changes().stream().distinct().collect(Listing.clauses()));
         }
         List<Condition> before =
                 external.getStatus() == null ? null : external.getStatus().getConditions();

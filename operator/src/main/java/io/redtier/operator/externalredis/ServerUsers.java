@@ -77,12 +77,12 @@ final class ServerUsers {
                     throw e;
                 }
                 // The other workloads still need their users. The status of this workload's policies has the error.
-                done.add(user.name() + " was rejected by " + node);
+                done.add(node + " rejected the ACL user " + user.name());
                 continue;
             }
             here.put(user.name(), new Known(user, lines(jedis).getOrDefault(user.name(), "")));
             if (line == null) {
-                done.add(user.name() + " was defined on " + node);
+                done.add("created the ACL user " + user.name());
             }
         }
         Set<String> needed = wanted.stream().map(AclUser::name).collect(Collectors.toSet());
@@ -90,7 +90,7 @@ final class ServerUsers {
             if (names.includes(user) && !needed.contains(user) && isGone.test(user)) {
                 jedis.aclDelUser(user);
                 here.remove(user);
-                done.add(user + " was deleted from " + node);
+                done.add("deleted the ACL user " + user);
             }
         }
         return done;

@@ -74,6 +74,7 @@ class SentinelFailoverIT {
                     .containsExactly(NodeRole.Replica);
             shop.awaitSelected(2);
             shop.awaitEvents("FormedCluster", "ReplicaAttached", "PrimaryChanged");
+            assertThat(shop.events()).containsOnlyOnce("FormedCluster", "SentinelConfigured");
         }
     }
 

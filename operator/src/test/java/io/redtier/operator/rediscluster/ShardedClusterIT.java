@@ -48,7 +48,7 @@ class ShardedClusterIT {
             assertThat(shop.status().getEndpoints().getCluster()).isEqualTo("shop.sharded.svc:6379");
             shop.awaitSelected(1); // of one shard, as spec.replicas
             assertThatTheCopiesOfAShardAreInDifferentZones(shop);
-            shop.awaitEvents("FormedCluster", "SlotsAssigned", "ReplicaAttached", "Ready");
+            shop.awaitEvents("FormedCluster", "SlotsAssigned", "Ready");
 
             AcknowledgedWrites writes = new AcknowledgedWrites(shop);
             writes.write(300, 1);

@@ -1,12 +1,11 @@
 package io.redtier.operator.rediscluster.status;
 
-import static java.util.Map.entry;
-
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.EventReason;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.conditions.FeatureConditions.AutoscalingActive;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.AutoscalingStatus;
@@ -16,18 +15,8 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourcePhase;
-import io.redtier.operator.rediscluster.execution.LiveConfigSync.SetConfig;
 import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
-import io.redtier.operator.rediscluster.plan.PartitionStep;
 import io.redtier.operator.rediscluster.plan.Step;
-import io.redtier.operator.rediscluster.plan.Step.Monitor;
-import io.redtier.operator.rediscluster.plan.Step.Promote;
-import io.redtier.operator.rediscluster.plan.Step.Reset;
-import io.redtier.operator.rediscluster.plan.Switchover;
-import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
-import io.redtier.operator.rediscluster.sharding.KeptKeys;
-import io.redtier.operator.rediscluster.sharding.ShardStep;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,28 +32,6 @@ import java.util.stream.Collectors;
 /** Writes the Events of a RedisCluster: what changed between two observations, and what was done. */
 @ApplicationScoped
 public class ClusterEvents {
-
-    /** The steps that cause an Event. Replicas and slot migrations cause one when they show in the status. */
-    private static final Map<Class<? extends Step>, EventReason> STEPS = Map.ofEntries(
-            entry(Promote.class, ClusterEvent.PRIMARY_ELECTED),
-            entry(ShardStep.Takeover.class, ClusterEvent.PRIMARY_ELECTED),
-            entry(PartitionStep.Confirm.class, ClusterEvent.PRIMARY_CONFIRMED),
-            entry(Monitor.class, ClusterEvent.SENTINEL_CONFIGURED),
-            entry(Reset.class, ClusterEvent.SENTINEL_RESET),
-            entry(Lower.class, ClusterEvent.FAILOVER_STARTED),
-            entry(ShardStep.Handover.class, ClusterEvent.FAILOVER_STARTED),
-            entry(ShardStep.Election.class, ClusterEvent.FAILOVER_STARTED),
-            entry(Restart.class, ClusterEvent.POD_RESTARTED),
-            entry(ShardStep.ReplacePod.class, ClusterEvent.POD_RESTARTED),
-            entry(Switchover.class, ClusterEvent.PLANNED_FAILOVER),
-            entry(ShardStep.Meet.class, ClusterEvent.NODE_INTRODUCED),
-            entry(ShardStep.MeetAll.class, ClusterEvent.NODE_INTRODUCED),
-            entry(ShardStep.AddSlots.class, ClusterEvent.SLOTS_ASSIGNED),
-            entry(ShardStep.Forget.class, ClusterEvent.NODE_FORGOTTEN),
-            entry(ShardStep.Erase.class, ClusterEvent.NODE_ERASED),
-            entry(ShardStep.Release.class, ClusterEvent.REPLICA_RELEASED),
-            entry(KeptKeys.class, ClusterEvent.KEY_CONFLICT),
-            entry(ShardStep.Settle.class, ClusterEvent.SLOTS_SETTLED));
 
     private final EventRecorder recorder;
 
@@ -89,19 +56,16 @@ public class ClusterEvents {
     /** The Events to write. Pure. */
     static List<NewEvent> between(RedisClusterStatus status, RedisClusterStatus now, List<Step> done) {
         RedisClusterStatus before = Optional.ofNullable(status).orElseGet(RedisClusterStatus::new);
-        List<NewEvent> all = new ArrayList<>();
-        for (Step step : done) {
-            Optional.ofNullable(STEPS.get(step.getClass()))
-                    .ifPresent(reason -> all.add(new NewEvent(reason, step.describe() + ": " + step.reason())));
-        }
-        all.addAll(directives(done));
-
+        boolean forming = ClusterConditions.isForming(before);
+        List<NewEvent> all = new ArrayList<>(StepEvents.of(done, forming));
         if (now.getSlotsAssigned() == null) {
             primary(before, now, all);
         } else {
             all.addAll(ShardedEvents.between(before, now));
         }
-        replicas(before, now, all);
+        if (!forming) { // The Event Ready counts the first replicas.
+            replicas(before, now, all);
+        }
         scaled(before, now, all);
         for (Condition condition : Conditions.withNewReason(before.getConditions(), now.getConditions())) {
             ConditionCatalog.REDIS_CLUSTER
@@ -112,23 +76,6 @@ public class ClusterEvents {
                     .ifPresent(reason -> all.add(new NewEvent(reason, condition.getMessage())));
         }
         return all;
-    }
-
-    /** One for all nodes that were given the same. */
-    private static List<NewEvent> directives(List<Step> done) {
-        Map<String, String> pods = new TreeMap<>();
-        for (Step step : done) {
-            if (step instanceof SetConfig set) {
-                pods.merge(
-                        String.join(", ", set.directives().keySet()) + ": " + set.reason(),
-                        set.node().pod(),
-                        (some, one) -> some + ", " + one);
-            }
-        }
-        return pods.entrySet().stream()
-                .map(entry ->
-                        new NewEvent(ClusterEvent.CONFIGURATION_SET, "on " + entry.getValue() + ": " + entry.getKey()))
-                .toList();
     }
 
     private static void primary(RedisClusterStatus before, RedisClusterStatus now, List<NewEvent> all) {
@@ -161,15 +108,18 @@ public class ClusterEvents {
         Map<String, NodeStatus> old = before.getNodes() == null
                 ? Map.of()
                 : before.getNodes().stream().collect(Collectors.toMap(NodeStatus::getPod, Function.identity()));
+        Map<String, List<String>> byPrimary = new TreeMap<>();
         for (NodeStatus node : now.getNodes()) {
             boolean wasInSync = Optional.ofNullable(old.get(node.getPod()))
                     .filter(ClusterEvents::isReplicaInSync)
                     .isPresent();
             if (isReplicaInSync(node) && !wasInSync) {
-                all.add(new NewEvent(
-                        ClusterEvent.REPLICA_ATTACHED, node.getPod() + " is in sync with " + primaryOf(node, now)));
+                byPrimary.computeIfAbsent(primaryOf(node, now), key -> new ArrayList<>()).add(node.getPod());
             }
         }
+        byPrimary.forEach((primary, pods) -> all.add(new NewEvent(
+                ClusterEvent.REPLICA_ATTACHED,
+                Listing.names(pods) + (pods.size() == 1 ? " is" : " are") + " in sync with " + primary)));
     }
 
     private static String primaryOf(NodeStatus node, RedisClusterStatus now) {

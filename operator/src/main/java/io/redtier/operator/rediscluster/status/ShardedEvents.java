@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.Phase;
@@ -22,9 +23,6 @@ import java.util.stream.Stream;
 
 /** Events of a RedisCluster of mode Cluster. Pure. */
 final class ShardedEvents {
-
-    /** Kubernetes takes Events of 1024 characters; the whole of it is in the status. */
-    private static final int LONGEST = 1000;
 
     private ShardedEvents() {}
 
@@ -64,7 +62,7 @@ final class ShardedEvents {
         }
         return moves(before).isEmpty() && !moves(now).isEmpty()
                 ? Optional.of(
-                        new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, abbreviated(String.join(", ", moves(now)))))
+                        new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, "moving slots " + Listing.names(moves(now))))
                 : Optional.empty();
     }
 
@@ -86,10 +84,6 @@ final class ShardedEvents {
                 .anyMatch(message -> message != null && message.contains(ShardsHealth.MIGRATING));
     }
 
-    private static String abbreviated(String message) {
-        return message.length() <= LONGEST ? message : message.substring(0, LONGEST) + "...";
-    }
-
     private static List<Integer> sizes(RedisClusterStatus status) {
         return pods(status, ShardedEvents::isOwner, node -> Slots.parseAll(node.getSlots())
                 .count());
@@ -105,6 +99,7 @@ final class ShardedEvents {
         return plan.stream()
                 .map(PlannedStep::getStep)
                 .filter(step -> step.startsWith(MoveSlots.NAME))
+                .map(step -> step.substring(MoveSlots.NAME.length()).strip())
                 .toList();
     }
 

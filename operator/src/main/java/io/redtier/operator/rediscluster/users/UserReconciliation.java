@@ -96,6 +96,7 @@ public class UserReconciliation {
         private final GeneratedPasswords passwords = new GeneratedPasswords();
         private final DumpCommands dumps = new DumpCommands();
         private final OldConnections oldConnections = new OldConnections();
+        private final UserEvents events = new UserEvents();
         private StartFiles files;
         private Look last;
     }
@@ -257,7 +258,9 @@ public class UserReconciliation {
                 readings,
                 user -> WorkloadSecrets.isGone(user, cluster, context));
         state.last = new Look(plan.get(), pods, results, clock.instant());
-        UserReport.told(results).ifPresent(message -> recorder.record(cluster, ClusterEvent.USERS_CHANGED, message));
+        state.events
+                .describe(plan.get(), results, pods.ready())
+                .ifPresent(message -> recorder.record(cluster, ClusterEvent.USERS_CHANGED, message));
         if (OldConnections.areDue(cluster, state.passwords.rotation())) {
             state.oldConnections
                     .close(state.passwords.rotation(), plan.get(), pods, results, nodes.disconnector(credentials))

@@ -5,17 +5,12 @@ import io.redtier.crds.conditions.RedisClusterConditions.UsersApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
-import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.users.NodeUsers.Result;
 import io.redtier.operator.rediscluster.users.SpecUsers.Problem;
-import io.redtier.operator.rediscluster.users.UserChange.Define;
-import io.redtier.operator.rediscluster.users.UserChange.Delete;
-import io.redtier.operator.rediscluster.users.UserChange.Why;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Condition and Events about the ACL users of a RedisCluster. Pure. */
+/** The condition about the ACL users of a RedisCluster. Pure. */
 public final class UserReport {
 
     private static final Pattern REFUSAL = Pattern.compile("modifier '(.*)': (.*)");
@@ -69,31 +64,6 @@ public final class UserReport {
                         .filter(user -> !user.name().equals(ClientUser.NAME))
                         .count()
                 + " workloads with policies");
-    }
-
-    /** What was changed, for an Event; empty if a person would not ask about it. */
-    static Optional<String> told(List<Result> results) {
-        Map<String, Set<String>> defined = new TreeMap<>();
-        Map<String, Set<String>> deleted = new TreeMap<>();
-        for (Result result : results) {
-            for (UserChange change : result.done()) {
-                if (change.name().equals(Owner.REPLICATION.user())) {
-                    // It has another password in each shard, which nobody gave it by hand.
-                    continue;
-                }
-                if (change instanceof Delete) {
-                    deleted.computeIfAbsent(change.name(), name -> new TreeSet<>())
-                            .add(result.pod());
-                } else if (!(change instanceof Define define) || define.why() != Why.UNKNOWN) {
-                    defined.computeIfAbsent(change.name(), name -> new TreeSet<>())
-                            .add(result.pod());
-                }
-            }
-        }
-        List<String> all = new ArrayList<>();
-        defined.forEach((user, pods) -> all.add(user + " was defined on " + String.join(", ", pods)));
-        deleted.forEach((user, pods) -> all.add(user + " was deleted from " + String.join(", ", pods)));
-        return all.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", all));
     }
 
     /** By user, from the first pod that refused it. */

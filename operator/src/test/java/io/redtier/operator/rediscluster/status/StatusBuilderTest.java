@@ -165,9 +165,9 @@ class StatusBuilderTest {
     void eventsTellWhatHappenedBetweenTwoLooks() {
         RedisClusterStatus formed = look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
         assertThat(ClusterEvents.between(null, formed, List.of()))
-                .contains(
-                        new NewEvent(ClusterEvent.FORMED_CLUSTER, "shop-0 is the first primary"),
-                        new NewEvent(ClusterEvent.REPLICA_ATTACHED, "shop-2 is in sync with shop-0"));
+                .contains(new NewEvent(ClusterEvent.FORMED_CLUSTER, "shop-0 is the first primary"))
+                .noneMatch(event -> event.reason().equals(ClusterEvent.REPLICA_ATTACHED));
+
         assertThat(ClusterEvents.between(formed, formed, List.of())).isEmpty();
 
         RedisClusterStatus down = look(List.of(silent(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
@@ -178,6 +178,8 @@ class StatusBuilderTest {
         RedisClusterStatus switched = look(List.of(stopped(0), primary(1), replica(2, 1, 100)), "10.0.0.1", ALL);
         assertThat(ClusterEvents.between(down, switched, List.of()))
                 .contains(new NewEvent(ClusterEvent.PRIMARY_CHANGED, "the primary changed from shop-0 to shop-1"));
+        assertThat(ClusterEvents.between(down, formed, List.of()))
+                .contains(new NewEvent(ClusterEvent.REPLICA_ATTACHED, "shop-1, shop-2 are in sync with shop-0"));
     }
 
     @Test

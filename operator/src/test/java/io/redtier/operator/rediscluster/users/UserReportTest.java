@@ -7,9 +7,6 @@ import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.users.NodeUsers.Result;
 import io.redtier.operator.rediscluster.users.SpecUsers.Problem;
-import io.redtier.operator.rediscluster.users.UserChange.Define;
-import io.redtier.operator.rediscluster.users.UserChange.Delete;
-import io.redtier.operator.rediscluster.users.UserChange.Why;
 import io.redtier.operator.status.TestConditions;
 import java.util.List;
 import java.util.Map;
@@ -84,15 +81,5 @@ class UserReportTest {
                                 "UsersApplied",
                                 "SecretMissing",
                                 "create it; until this is fixed, nodes keep the user's previous definition, and all other users are applied"));
-    }
-
-    @Test
-    void anEventTellsOfChangesButNotOfTheFirstLookAfterAStart() {
-        assertThat(UserReport.told(List.of(up("shop-0", new Define(REPORTS, Why.UNKNOWN)))))
-                .isEmpty();
-        assertThat(UserReport.told(List.of(
-                        up("shop-0", new Define(REPORTS, Why.MISSING), new Delete("old")),
-                        up("shop-1", new Define(REPORTS, Why.DIFFERENT)))))
-                .contains("reports was defined on shop-0, shop-1; old was deleted from shop-0");
     }
 }
