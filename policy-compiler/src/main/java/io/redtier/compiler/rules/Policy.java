@@ -5,6 +5,7 @@ import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.compiler.routes.Attachment;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition;
 import java.time.Instant;
@@ -88,7 +89,7 @@ public record Policy(
 
         /** Returns the condition {@code Accepted} of a policy that has errors. */
         public StatusCondition condition() {
-            return refusal.with(String.join("; ", errors));
+            return refusal.with(Listing.clauses(errors));
         }
     }
 

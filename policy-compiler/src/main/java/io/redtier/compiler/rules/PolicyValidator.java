@@ -3,6 +3,7 @@ package io.redtier.compiler.rules;
 import io.redtier.compiler.rules.Policy.ClusterUse;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
 import io.redtier.crds.ClusterKind;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.LimitArithmetic;
@@ -34,7 +35,7 @@ final class PolicyValidator {
         if (!policy.validation().errors().isEmpty()) {
             return Acceptance.rejected(
                     policy.validation().refusal(),
-                    String.join("; ", policy.validation().errors()));
+                    Listing.clauses(policy.validation().errors()));
         }
         return first(policy, use -> missing(use, policy, inputs))
                 .or(() -> first(policy, use -> forbidden(use, policy, inputs)))

@@ -3,6 +3,7 @@ package io.redtier.compiler.warnings;
 import io.redtier.compiler.rules.ForeignPaths;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyKind;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.CredentialsExposed;
 import io.redtier.crds.conditions.PolicyConditions.PathsNeverMatch;
 import io.redtier.crds.conditions.PolicyConditions.Suspended;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The warning conditions that follow from a policy's spec alone. Pure. */
 public final class SpecConditions {
@@ -70,8 +70,7 @@ public final class SpecConditions {
         return found.isEmpty()
                 ? Optional.empty()
                 : Optional.of(PathsNeverMatch.FOREIGN_SYNTAX.with(
-                        found.stream().limit(NAMED).collect(Collectors.joining("; "))
-                                + (found.size() > NAMED ? "; and " + (found.size() - NAMED) + " more" : "")));
+                        String.join("; ", Listing.first(found, NAMED))));
     }
 
     private static void foreign(String field, List<String> paths, List<String> found) {
