@@ -50,6 +50,10 @@ class SentinelFailoverIT {
             shop.awaitSelected(2);
             String killed = shop.status().getCurrentPrimary();
             shop.write(KEYS, 2);
+            shop.awaitEvents("SentinelConfigured", "FormedCluster", "Ready");
+            assertThat(shop.events())
+                    .containsOnlyOnce("SentinelConfigured")
+                    .doesNotContain("PrimaryElected", "ReplicaAttached");
 
             shop.kill(killed);
             String promoted = await("another pod is the primary")
@@ -74,7 +78,6 @@ class SentinelFailoverIT {
                     .containsExactly(NodeRole.Replica);
             shop.awaitSelected(2);
             shop.awaitEvents("FormedCluster", "ReplicaAttached", "PrimaryChanged");
-            assertThat(shop.events()).containsOnlyOnce("FormedCluster", "SentinelConfigured");
         }
     }
 
