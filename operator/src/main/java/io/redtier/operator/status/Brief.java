@@ -5,6 +5,7 @@ import io.redtier.crds.conditions.StatusCondition;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Keeps messages within the limits of Kubernetes, and bounds the errors that they quote. Pure. */
 public final class Brief {
@@ -57,6 +58,17 @@ public final class Brief {
                 .filter(condition ->
                         condition.message().length() > DETAILS_ABOVE && !GitOpsConditions.isCopy(condition))
                 .map(condition -> new ConditionDetail(condition.type(), condition.message()))
+                .toList();
+        return details.isEmpty() ? null : details;
+    }
+
+    /** Returns the details after one condition has changed. The plugin would otherwise show its previous message. */
+    public static List<ConditionDetail> replaceDetail(List<ConditionDetail> before, StatusCondition changed) {
+        List<ConditionDetail> details = Stream.concat(
+                        Stream.ofNullable(details(List.of(changed))).flatMap(List::stream),
+                        Stream.ofNullable(before)
+                                .flatMap(List::stream)
+                                .filter(detail -> !detail.getType().equals(changed.type())))
                 .toList();
         return details.isEmpty() ? null : details;
     }

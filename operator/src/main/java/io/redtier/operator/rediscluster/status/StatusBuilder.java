@@ -154,6 +154,7 @@ final class StatusBuilder {
         status.setConditions(before.getConditions().stream()
                 .map(condition -> condition.getType().equals(ready.type()) ? merged : condition)
                 .toList());
+        status.setDetails(Brief.replaceDetail(before.getDetails(), ready));
         return status;
     }
 
