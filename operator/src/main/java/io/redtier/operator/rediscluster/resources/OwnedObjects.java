@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.resources;
 
+import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -36,7 +37,11 @@ final class OwnedObjects<T extends HasMetadata> extends ResolvingEventSource<T, 
         for (ResourceID id : byCluster.getOrDefault(ResourceID.fromResource(cluster), Set.of())) {
             get(id).ifPresent(objects::add);
         }
-        return new DistinctObjects<>(resolve(objects));
+        List<T> whole = resolve(objects);
+if (objects.stream().anyMatch(Placeholder::is)) {
+whole.forEach(OwnedObjects::shareScripts);
+}
+return new DistinctObjects<>(whole);
     }
 
     /** Returns the objects that have the label of {@code cluster}, and belong to nobody. */
