@@ -853,7 +853,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: The full messages of conditions whose message was truncated.
+                description: Repeats the condition messages that are longer than 200
+                  characters, which versions up to 1.2.0 truncated.
                 items:
                   properties:
                     message:

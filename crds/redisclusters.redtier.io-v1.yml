@@ -2410,6 +2410,8 @@ spec:
                 ? oldSelf.value().autoscaling.minReplicas : 1) : oldSelf.value().replicas))'
           status:
             properties:
+              acceptedApproval:
+                type: string
               autoscaling:
                 properties:
                   replicas:
@@ -2539,6 +2541,32 @@ spec:
                 type: integer
               operatorLease:
                 type: string
+              pendingApprovals:
+                items:
+                  properties:
+                    allows:
+                      type: string
+                    discards:
+                      type: string
+                    id:
+                      type: string
+                    kind:
+                      type: string
+                    mayBeUndone:
+                      type: boolean
+                    pod:
+                      type: string
+                    reason:
+                      type: string
+                    since:
+                      type: string
+                  required:
+                  - id
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               phase:
                 enum:
                 - Degraded
@@ -5896,6 +5924,9 @@ spec:
           status:
             description: The state of the RedisCluster, as last observed by the operator.
             properties:
+              acceptedApproval:
+                description: The ID of the approval that the operator accepted last.
+                type: string
               autoscaling:
                 description: The decisions of the autoscaler configured in spec.autoscaling.
                 properties:
@@ -5978,9 +6009,8 @@ spec:
                   and in Cluster mode.
                 type: string
               details:
-                description: The full messages of conditions whose message was truncated,
-                  including commands for diagnosis and repair. An entry is kept as
-                  long as its condition is unchanged.
+                description: Repeats the condition messages that are longer than 200
+                  characters, which versions up to 1.2.0 truncated.
                 items:
                   properties:
                     message:
@@ -6102,6 +6132,50 @@ spec:
                   this status, as namespace/name, or none without leader election.
                   The status is outdated while no operator renews that Lease.
                 type: string
+              pendingApprovals:
+                description: The steps that wait for an approval, because they may
+                  lose data. Several entries can be alternatives. Approve one with
+                  kubectl redtier approve, or with the annotation redtier.io/approve.
+                items:
+                  properties:
+                    allows:
+                      description: What the approval allows.
+                      type: string
+                    discards:
+                      description: The data that the step discards, or may discard.
+                        Absent if it discards none.
+                      type: string
+                    id:
+                      description: The value of the annotation redtier.io/approve
+                        that approves this step.
+                      type: string
+                    kind:
+                      description: The kind of step, such as ElectPrimary, TakeOverSlots
+                        or RestartWithoutCopy.
+                      type: string
+                    mayBeUndone:
+                      description: True if an unreachable Redis node can undo the
+                        step when it returns. The writes after the step are then lost.
+                      type: boolean
+                    pod:
+                      description: The pod that cannot start without this approval,
+                        if the pod itself asks for it.
+                      type: string
+                    reason:
+                      description: Why the step needs an approval, as the reason of
+                        a condition, such as AmbiguousPrimary or WaitingForNodes.
+                      type: string
+                    since:
+                      description: When the operator first offered this approval,
+                        in RFC 3339 format.
+                      type: string
+                  required:
+                  - id
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               phase:
                 description: One-word summary of the state. The conditions give the
                   details.
