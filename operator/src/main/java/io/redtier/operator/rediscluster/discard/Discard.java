@@ -28,8 +28,7 @@ public record Discard(
     public record Period(Optional<Instant> start, Instant end) {}
 
     /**
-     * Returns the message of the Event. The loss is in the last sentence, which a shortened message keeps. A lower bound
-     * alone is left out, because it can be far below the loss.
+     * Returns the message of the Event. A lower bound alone is left out, because it can be far below the loss.
      */
     public String message() {
         return pod + " was replaced as the primary and has copied its successor"

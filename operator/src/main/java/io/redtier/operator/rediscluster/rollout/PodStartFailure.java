@@ -123,7 +123,8 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
         }
         int last = lines.size() - 1;
         boolean quoted = last > 0 && lines.get(last - 1).startsWith(QUOTE);
-        return " and logged: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + Brief.quote(lines.get(last));
+        // The line may contain an approval, so it stays whole. The kubelet limits it to 4 KiB.
+        return " and logged: " + (quoted ? lines.get(last - 1).substring(QUOTE.length()) + ": " : "") + lines.get(last);
     }
 
     private static Optional<PodStartFailure> unschedulable(Pod pod) {

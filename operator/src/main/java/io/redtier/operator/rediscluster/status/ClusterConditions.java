@@ -269,7 +269,6 @@ public final class ClusterConditions {
     }
 
     private static String rolledBack(RedisCluster cluster, Refusal refusal) {
-        // Of a long message only the beginning and the last sentence are in the condition.
         return "rolled back: " + refusal.failure()
                 + ". The Redis pods run with the previous template"
                 + ApprovalOffers.sentence(cluster, refusal.retry()) + ". Correct the spec (version, image, resources, config)";
