@@ -5,7 +5,10 @@ import io.redtier.crds.conditions.FeatureConditions.FleetRolloutPending;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.crds.conditions.RedisClusterConditions.Progressing;
+import io.redtier.crds.rediscluster.PendingApproval;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
+import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,13 +31,16 @@ enum RequiredAction {
         return label;
     }
 
-    /** Returns only the first cause, because a failed rollout also offers an approval and can halt the fleet. */
+    /** Returns only the first cause. The offer to retry a rollout belongs to that rollout's failure. */
     static Optional<RequiredAction> of(RedisClusterStatus status) {
-        if (has(status, ConfigurationApplied.ROLLOUT_FAILED, ConfigurationApplied.PODS_FAILING, Degraded.ROLLOUT_STALLED)) {
-            return Optional.of(ROLLOUT_FAILED);
-        }
-        if (status.getPendingApprovals() != null && !status.getPendingApprovals().isEmpty()) {
+        List<PendingApproval> approvals = Objects.requireNonNullElse(status.getPendingApprovals(), List.of());
+        if (approvals.stream().anyMatch(approval -> !ApprovalKind.RetryRollout.name().equals(approval.getKind()))) {
             return Optional.of(APPROVAL_PENDING);
+        }
+        // Outside a rollout, a pod may only be waiting for a drained Kubernetes node.
+        boolean podsFail = has(status, ConfigurationApplied.PODS_FAILING) && has(status, Progressing.ROLLING_OUT);
+        if (podsFail || !approvals.isEmpty() || has(status, ConfigurationApplied.ROLLOUT_FAILED, Degraded.ROLLOUT_STALLED)) {
+            return Optional.of(ROLLOUT_FAILED);
         }
         return has(status, FleetRolloutPending.HALTED) ? Optional.of(FLEET_ROLLOUT_HALTED) : Optional.empty();
     }

@@ -70,8 +70,8 @@ class TopologyMetricsTest {
     @ParameterizedTest
     @CsvSource({
         "ConfigurationApplied, False, RestartNeedsApproval, true, ApprovalPending",
-        "ConfigurationApplied, False, RolloutFailed, true, RolloutFailed",
-        "ConfigurationApplied, False, PodsFailing, false, RolloutFailed",
+        "ConfigurationApplied, False, RolloutFailed, false, RolloutFailed",
+        "ConfigurationApplied, False, PodsFailing, false,",
         "Degraded, True, RolloutStalled, false, RolloutFailed",
         "FleetRolloutPending, True, FleetRolloutHalted, false, FleetRolloutHalted",
         "FleetRolloutPending, True, Queued, false,",
