@@ -59,6 +59,9 @@ final class PlanStep {
                 ClusterState.of(pass.observed.error(), Rollout.of(cluster, pass.context), nodes, pass.observed.pods()),
                 pass.context);
         discards.update(cluster, nodes.nodes());
+        if (nodes.plan().approved()) {
+            discards.recordApproval(cluster);
+        }
     }
 
     void disconnectFormerPrimaries(Reconciliation pass) {
@@ -81,6 +84,10 @@ final class PlanStep {
         pass.state = pass.state.with(
                 Optional.empty(), missing.or(() -> ClientAccess.wrongEndpoint(cluster, plan.steps(), pass.relabeled)));
         if (!pass.isPaused()) {
+            // The plan may come from a later observation than in followPrimary.
+            if (plan.approved()) {
+                discards.recordApproval(cluster);
+            }
             report.announce(cluster, pass.state, pass.status, pass.context);
             // An election that the status does not record could be undone by sentinels that are unreachable now.
             if (!RecordedEpoch.lacksElection(cluster, plan)) {

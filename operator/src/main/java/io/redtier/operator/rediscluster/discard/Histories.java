@@ -94,6 +94,13 @@ public final class Histories {
         return new Histories(next, unobserved, previous, agreements, List.of());
     }
 
+    /** Records an approved change of the topology, such as an election, which may give up a deleted primary's writes. */
+    public Histories afterApproval() {
+        Map<String, History> next = new HashMap<>(byPod);
+        next.replaceAll((pod, history) -> history.afterApproval());
+        return new Histories(next, unobserved, previous, agreements, List.of());
+    }
+
     /**
      * Returns how many changes the replica's primary has made since the previous observation. Empty if that is unknown,
      * or if the replica had already copied the primary by then.

@@ -60,6 +60,13 @@ record History(
         return new History(uid, last, lags, successor, forkOffset, sighting, true, shutdown);
     }
 
+    /** A deleted primary without a known successor may have accepted writes after its replicas had stopped. */
+    History afterApproval() {
+        boolean givenUp = shutdown.deleted() && sighting == Sighting.PRIMARY && forkOffset < 0;
+        Sighting now = givenUp ? Sighting.UNREACHABLE : sighting;
+        return new History(uid, last, lags, successor, forkOffset, now, switchedOver, Shutdown.NONE);
+    }
+
     History after(NodeView node, List<NodeView> nodes) {
         List<NodeView> others = nodes.stream().filter(other -> other != node).toList();
         Optional<NodeView> promoted = others.stream()

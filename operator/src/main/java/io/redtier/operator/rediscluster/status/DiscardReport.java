@@ -64,17 +64,21 @@ public class DiscardReport {
         }
     }
 
-    private static boolean wasDeleted(NodeStatus reported, NodeView now) {
-        return now.pod().equals(reported.getPod())
-                && ((reported.getIp() != null && !reported.getIp().equals(now.ip()))
-                        || (now.terminating() && now.state() != NodeView.State.UNREACHABLE));
+    /** Records that the plan for the last observation uses an approval. */
+    public void recordApproval(RedisCluster cluster) {
+        histories.compute(cluster.getMetadata().getUid(), (uid, before) -> before == null ? null : before.afterApproval());
     }
 
-    /** Returns the primaries of the status, except deleted pods: a drain can evict a primary together with the leader. */
+    /** A pod that is replaced or stopped proves nothing, because a crash of its Kubernetes node has the same result. */
+    private static boolean isShuttingDown(NodeStatus reported, NodeView now) {
+        return now.pod().equals(reported.getPod()) && now.ip().equals(reported.getIp()) && now.terminating() && now.isUp();
+    }
+
+    /** Returns the primaries of the status, except those that are shutting down gracefully. */
     static Set<String> reportedPrimaries(RedisCluster cluster, List<NodeView> nodes) {
         return Optional.ofNullable(cluster.getStatus()).map(RedisClusterStatus::getNodes).orElse(List.of()).stream()
                 .filter(node -> node.getRole() == NodeRole.Primary)
-                .filter(node -> nodes.stream().noneMatch(now -> wasDeleted(node, now)))
+                .filter(node -> nodes.stream().noneMatch(now -> isShuttingDown(node, now)))
                 .map(NodeStatus::getPod)
                 .collect(Collectors.toSet());
     }

@@ -18,10 +18,13 @@ class DiscardReportTest {
         "10.0.0.1, UP, false, 1",
         "10.0.0.1, UNREACHABLE, true, 1",
         "10.0.0.1, UP, true, 0",
-        "'', STOPPED, false, 0",
-        "10.0.0.9, UP, false, 0"
+        "10.0.0.1, STOPPED, true, 1",
+        "10.0.0.1, DOWN, true, 1",
+        "'', STOPPED, false, 1",
+        "10.0.0.9, UP, true, 1",
+        "10.0.0.9, UP, false, 1"
     })
-    void aNewLeaderDoesNotSuspectAPrimaryWhosePodWasDeleted(
+    void aNewLeaderSuspectsAPrimaryUnlessItAnswersDuringItsDeletion(
             String ip, NodeView.State state, boolean terminating, int suspects) {
         NodeStatus primary = new NodeStatus();
         primary.setPod("shop-0");
