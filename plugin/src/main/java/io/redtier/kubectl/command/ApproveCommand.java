@@ -54,6 +54,11 @@ final class ApproveCommand extends ClusterCommand {
         if (outdated.isPresent()) {
             throw new PluginFailure(ExitCode.NOT_WELL, "cannot approve: " + outdated.get());
         }
+        String status = "kubectl redtier status " + name + " -n " + kubectl.namespace();
+        if (id.equals(cluster.at("/status/acceptedApproval").textValue()) && !ids(cluster).contains(id)) {
+            terminal.out().println("already approved; check progress with: " + status);
+            return ExitCode.OK;
+        }
         Approval approval = approvals.stream()
                 .filter(one -> one.id().equals(id))
                 .findFirst()
@@ -64,7 +69,6 @@ final class ApproveCommand extends ClusterCommand {
                                 + name));
         consent.require(terminal, "Approve this step: " + approval.describe() + "?");
         kubectl.annotate(Kind.RedisCluster, name, ApprovalSentence.ANNOTATION, id);
-        String status = "kubectl redtier status " + name + " -n " + kubectl.namespace();
         patience.await(
                 () -> Optional.of(kubectl.get(Kind.RedisCluster, name)).filter(now -> isAccepted(cluster, now, status)),
                 "the annotation is set, but the operator has not accepted the approval yet"

@@ -138,6 +138,15 @@ class CommandsMockTest extends CommandFixture {
     }
 
     @Test
+    void repeatingAnAcceptedApprovalSucceeds() {
+        report(SHOP + "  acceptedApproval: evict-1\n", RedisCluster.class);
+
+        assertThat(kubectl.run("approve", "shop", "evict-1", "--yes"))
+                .isEqualTo(new Result(0, "already approved; check progress with: kubectl redtier status shop -n default\n", ""));
+        assertThat(annotation("redtier.io/approve")).isNull();
+    }
+
+    @Test
     void showsAnApprovalThatNoConditionMentions() {
         report(SHOP + """
               pendingApprovals:

@@ -23,9 +23,13 @@ final class ApprovalUse {
                 && !id.equals(cluster.getStatus().getAcceptedApproval())
                 && !requests(plan, id)
                 && requests(planner.apply(withoutApproval(cluster)).plan(), id);
-        return used
-                ? observed.with(new Plan(plan.primary(), plan.steps(), plan.problems(), plan.epoch(), true))
-                : observed;
+        return used ? used(observed) : observed;
+    }
+
+    /** Returns the observation with {@link Plan#approved} set. */
+    static ClusterObservation used(ClusterObservation observed) {
+        Plan plan = observed.plan();
+        return observed.with(new Plan(plan.primary(), plan.steps(), plan.problems(), plan.epoch(), true));
     }
 
     private static boolean requests(Plan plan, String id) {

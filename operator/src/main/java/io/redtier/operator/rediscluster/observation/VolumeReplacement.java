@@ -93,8 +93,8 @@ public final class VolumeReplacement {
                 .findFirst()
                 .flatMap(one -> restart(one, one.approval().reason()));
         ClusterObservation guarded = observed.withhold(withheld);
-        ClusterObservation next = approved.or(() -> guarded.isCalm() ? nextStep() : Optional.empty())
-                .map(guarded::with)
+        ClusterObservation next = approved.map(step -> ApprovalUse.used(guarded.with(step)))
+                .or(() -> guarded.isCalm() ? nextStep().map(guarded::with) : Optional.empty())
                 .orElse(guarded);
         boolean blocks = approved.isEmpty() && last.stream().anyMatch(this::isPlannedForDeletion);
         return new Result(blocks ? next.awaiting(problem) : next, Optional.of(problem));

@@ -21,7 +21,7 @@ public enum ApprovalKind {
     LowerMaxMemory(Scope.GENERATION),
     ForkWithoutRoom(Scope.GENERATION),
     RetryRollout(Scope.OPERATION),
-    RestartWithEmptyVolume(Scope.OPERATION),
+    RestartWithEmptyVolume(Scope.TOPOLOGY),
     RestoreWithEviction(Scope.OPERATION),
     OverwriteTarget(Scope.OPERATION),
     AcceptWeakerSettings(Scope.OPERATION),
@@ -35,7 +35,7 @@ public enum ApprovalKind {
         TOPOLOGY,
         /** It is valid until the spec changes. */
         GENERATION,
-        /** It is valid for one rollout, volume, restore or migration. */
+        /** It is valid for one rollout, restore or migration. */
         OPERATION,
         /** The operator passes it to the relay or to a pod's start script, which acts on it later. */
         POD

@@ -13,14 +13,23 @@ import java.util.stream.Collectors;
  * @param what it is, as "make shop-1 the primary; ..."
  * @param discards the data that the step may lose; empty if it loses none
  * @param mayBeUndone whether an unreachable Redis node can undo the step, and the writes after it, when it returns
+ * @param outage the outage that the step ends, if it gives up the data of missing pods
  */
-public record ApprovalRequest(ApprovalKind kind, String id, String what, String discards, boolean mayBeUndone) {
+public record ApprovalRequest(ApprovalKind kind, String id, String what, String discards, boolean mayBeUndone, Outage outage) {
+
+    /**
+     * What waits for missing pods.
+     *
+     * @param subject the slots or the excess pods; empty for the whole RedisCluster. Unlike the ID, it outlasts restarts
+     * @param loading whether a Redis node that may hold this data is loading it
+     */
+    public record Outage(String subject, boolean loading) {}
 
     private static final int LENGTH = 10;
 
     /** Creates a request for a step that no Redis node can undo. */
     public ApprovalRequest(ApprovalKind kind, String id, String what, String discards) {
-        this(kind, id, what, discards, false);
+        this(kind, id, what, discards, false, new Outage("", false));
     }
 
     /** Creates a request whose description ends with the loss. */
@@ -47,7 +56,13 @@ public record ApprovalRequest(ApprovalKind kind, String id, String what, String 
     /** Returns the same request, with the warning that the step is undone if {@code event} happens. */
     public ApprovalRequest undoneIf(String event) {
         return new ApprovalRequest(
-                kind, id, what + "; this step can be undone, with the writes after it, if " + event, discards, true);
+                kind, id, what + "; this step can be undone, with the writes after it, if " + event, discards, true, outage);
+    }
+
+    /** Returns the same request for an outage of {@code subject}, whose data may be on the {@code missing} nodes. */
+    public ApprovalRequest during(String subject, Collection<NodeView> missing) {
+        boolean loading = missing.stream().anyMatch(node -> node.state() == NodeView.State.LOADING);
+        return new ApprovalRequest(kind, id, what, discards, mayBeUndone, new Outage(subject, loading));
     }
 
     /** Whether it is what a person has allowed by {@code approved}. */

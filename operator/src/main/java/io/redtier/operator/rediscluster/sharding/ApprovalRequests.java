@@ -42,7 +42,8 @@ final class ApprovalRequests {
                 ApprovalKind.RemoveUnreachablePods,
                 ApprovalRequest.idOf("let go " + names(unseen) + " of " + pods, unseen.get(0).node(), List.of()),
                 "remove " + names(unseen) + " without checking their data; their volumes are kept",
-                "any data that exists only on " + names(unseen));
+                "any data that exists only on " + names(unseen))
+                .during(names(unseen), views(unseen));
     }
 
     /** To fail over to a replica although others may hold more. */
@@ -51,12 +52,14 @@ final class ApprovalRequests {
                 ApprovalKind.TakeOverSlots,
                 ApprovalRequest.idOf("takeover " + slots, replica.node(), concerned(replica, unseen)),
                 "let " + replica.node().describeData() + " take over slots " + slots,
-                "any data in these slots that exists only on " + names(unseen));
+                "any data in these slots that exists only on " + names(unseen))
+                .during(slots.toString(), views(unseen));
     }
 
     /** Returns the same request, with a warning if another replica may have been promoted behind a partition. */
     static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
-        return withRival(takeover(replica, slots, unseen), slots, ownership);
+        return withRival(takeover(replica, slots, unseen), slots, ownership)
+                .during(slots.toString(), possibleHolders(slots, unseen, ownership));
     }
 
     /**
@@ -75,7 +78,22 @@ final class ApprovalRequests {
                 ApprovalRequest.idOf("give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()), owner.node(), concerned(owner, unseen)),
                 "give slots " + slots + " to " + owner.pod() + " without data; " + lost + " will be lost" + overruled,
                 lost + overruled);
-        return withRival(request, slots, ownership);
+        return withRival(request, slots, ownership).during(slots.toString(), possibleHolders(slots, unseen, ownership));
+    }
+
+    /** A node whose shard is unknown may hold any slot. */
+    private static List<NodeView> possibleHolders(Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
+        return views(unseen.stream()
+                .filter(node -> ownership.up().noneMatch(witness -> isInOtherShard(node, slots, witness)))
+                .toList());
+    }
+
+    /** The address of a failed entry may belong to another pod by now. */
+    private static boolean isInOtherShard(ShardNode node, Slots slots, ShardNode witness) {
+        return witness.entries().stream()
+                .filter(entry -> entry.ip().equals(node.ip()) && !entry.liveness().failed())
+                .map(entry -> witness.entryOf(entry.primaryId()).orElse(entry).claim().slots())
+                .anyMatch(owned -> !owned.isEmpty() && !owned.intersects(slots));
     }
 
     /** Redis keeps the claim with the higher config epoch, and no command raises that epoch by more than one. */

@@ -5,6 +5,7 @@ import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.PendingApproval;
+import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.model.ApprovalOffers;
@@ -58,26 +59,32 @@ final class ApprovalStatus {
         String id = ClusterSpec.approved(cluster);
         String accepted = before.getAcceptedApproval();
         Map<String, PendingApproval> pending = new LinkedHashMap<>(requested);
+        boolean inForce = false;
         if (isAccepted(id)) {
             if (!ClusterSpec.isPaused(cluster) || id.equals(accepted)) {
                 accepted = id;
-                pending.remove(id);
+                inForce = true;
+                // A pod acts later and can fail, so its request stays until it stops asking.
+                if (kindOf(id).filter(kind -> kind.scope() == ApprovalKind.Scope.POD).isEmpty()) {
+                    pending.remove(id);
+                }
             } else if (earlier.containsKey(id)) {
                 // A paused RedisCluster has a plan with the approved step, but does not execute it.
                 pending.putIfAbsent(id, earlier.get(id));
             }
         }
-        status.setAcceptedApproval(pending.containsKey(accepted) ? null : accepted);
+        status.setAcceptedApproval(!inForce && pending.containsKey(accepted) ? null : accepted);
         status.setPendingApprovals(
                 pending.isEmpty() ? null : pending.values().stream().map(entry -> dated(entry, now)).toList());
     }
 
     private boolean isAccepted(String id) {
-        return found.plan().approved()
-                || Optional.ofNullable(requested.getOrDefault(id, earlier.get(id)))
-                        .flatMap(entry -> ApprovalKind.named(entry.getKind()))
-                        .filter(kind -> isAccepted(id, kind))
-                        .isPresent();
+        return found.plan().approved() || kindOf(id).filter(kind -> isAccepted(id, kind)).isPresent();
+    }
+
+    private Optional<ApprovalKind> kindOf(String id) {
+        return Optional.ofNullable(requested.getOrDefault(id, earlier.get(id)))
+                .flatMap(entry -> ApprovalKind.named(entry.getKind()));
     }
 
     private boolean isAccepted(String id, ApprovalKind kind) {
@@ -86,11 +93,21 @@ final class ApprovalStatus {
         boolean resolved = !requested.containsKey(id) && !superseded;
         return switch (kind.scope()) {
             case TOPOLOGY -> false;
-            case GENERATION ->
-                resolved && Objects.equals(before.getObservedGeneration(), cluster.getMetadata().getGeneration());
-            case OPERATION -> resolved;
+            case GENERATION -> resolved && specEdits() == 0;
+            // Any edit other than a pause or its end may have removed the cause of the request.
+            case OPERATION -> resolved && specEdits() <= (wasPaused() == ClusterSpec.isPaused(cluster) ? 0 : 1);
             case POD -> resolved || requested.containsKey(id);
         };
+    }
+
+    /** Returns how often the spec has changed since the last status. */
+    private long specEdits() {
+        return Objects.requireNonNullElse(cluster.getMetadata().getGeneration(), 0L)
+                - Objects.requireNonNullElse(before.getObservedGeneration(), 0L);
+    }
+
+    private boolean wasPaused() {
+        return before.getPhase() == Phase.Paused;
     }
 
     private Stream<Problem> problems() {

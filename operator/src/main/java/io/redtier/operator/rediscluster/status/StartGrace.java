@@ -5,13 +5,14 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.ApprovalKind;
-import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Withholds the approvals that give up the data of missing pods, until those pods have had time to start. The time counts
@@ -21,8 +22,15 @@ public final class StartGrace {
 
     private final Duration grace;
 
-    /** When each kind of request is offered. A new leader starts again, unless the status has the offer already. */
-    private final ClusterMemory.Slot<Map<ApprovalKind, Instant>> deadlines;
+    /** When the requests of each outage are offered. A new leader starts again, unless the status has the offer already. */
+    private final ClusterMemory.Slot<Map<Key, Instant>> deadlines;
+
+    private record Key(ApprovalKind kind, String subject) {
+
+        static Key of(ApprovalRequest request) {
+            return new Key(request.kind(), request.outage().subject());
+        }
+    }
 
     public StartGrace(ClusterMemory memory, Duration grace) {
         this.deadlines = memory.slot();
@@ -32,30 +40,34 @@ public final class StartGrace {
     /** Returns the state without the requests that are too early. */
     public ClusterState apply(RedisCluster cluster, ClusterState found, Instant now) {
         String uid = cluster.getMetadata().getUid();
-        Map<ApprovalKind, Instant> earlier = deadlines.getOrDefault(uid, Map.of());
-        Map<ApprovalKind, Instant> due = new EnumMap<>(ApprovalKind.class);
-        found.plan().problems().stream()
+        Map<Key, Instant> earlier = deadlines.getOrDefault(uid, Map.of());
+        Map<Key, Instant> due = found.plan().problems().stream()
                 .filter(StartGrace::waitsForPods)
                 .flatMap(problem -> problem.approvals().stream())
-                .forEach(request -> due.put(request.kind(), earlier.getOrDefault(request.kind(), now.plus(grace))));
+                .collect(Collectors.toMap(
+                        Key::of,
+                        request -> isOffered(cluster, request) ? now : earlier.getOrDefault(Key.of(request), now.plus(grace)),
+                        BinaryOperator.minBy(Instant::compareTo)));
         deadlines.put(uid, due);
         // A large data set can take longer to load than any fixed period.
-        boolean loading = found.nodes().stream().anyMatch(node -> node.state() == NodeView.State.LOADING);
-        return keep(found, kind -> isOffered(cluster, kind) || (!loading && !now.isBefore(due.get(kind))));
+        return keep(
+                found,
+                request -> isOffered(cluster, request)
+                        || (!request.outage().loading() && !now.isBefore(due.get(Key.of(request)))));
     }
 
     /** Returns the state at the start of an outage, when no pod has had time to start. */
     static ClusterState withholdAll(ClusterState found) {
-        return keep(found, kind -> false);
+        return keep(found, request -> false);
     }
 
-    private static ClusterState keep(ClusterState found, Predicate<ApprovalKind> offered) {
+    private static ClusterState keep(ClusterState found, Predicate<ApprovalRequest> offered) {
         return found.withProblems(found.plan().problems().stream()
                 .map(problem -> new Problem(
                         problem.reason(),
                         problem.message(),
                         problem.approvals().stream()
-                                .filter(request -> !waitsForPods(problem) || offered.test(request.kind()))
+                                .filter(request -> !waitsForPods(problem) || offered.test(request))
                                 .toList()))
                 .toList());
     }
@@ -64,9 +76,9 @@ public final class StartGrace {
         return problem.reason() == Degraded.WAITING_FOR_NODES;
     }
 
-    private static boolean isOffered(RedisCluster cluster, ApprovalKind kind) {
+    private static boolean isOffered(RedisCluster cluster, ApprovalRequest request) {
         return ApprovalStatus.previous(cluster).stream()
-                .anyMatch(entry -> kind.name().equals(entry.getKind())
+                .anyMatch(entry -> request.id().equals(entry.getId())
                         && Degraded.WAITING_FOR_NODES.name().equals(entry.getReason()));
     }
 }

@@ -8,6 +8,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ShardedObservation;
+import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.status.ApprovalCase;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +31,22 @@ public final class ShardApprovalCases {
         ModelCluster model = formed(0, true);
         model.stop(1);
         return of(model, "AddSlots 5461-10921 to shop-0");
+    }
+
+    /** Returns three shards without replicas. The first one runs, and the other two pods have this UID. */
+    public static ClusterState outage(State second, State third, String uid) {
+        ModelCluster model = formed(0, true);
+        List<State> states = List.of(State.UP, second, third);
+        Stream.of(1, 2).filter(i -> states.get(i) == State.STOPPED).forEach(model::stop);
+        model.settle();
+        List<ShardNode> nodes = model.view().nodes().stream()
+                .map(node -> {
+                    State state = states.get(node.node().ordinal());
+                    NodeView silent = new NodeView(node.pod(), uid, node.ip(), state, false, "", node.node().data());
+                    return state == State.UP ? node : ShardNode.silent(silent, node.placement());
+                })
+                .toList();
+        return ApprovalCase.state(ShardedObservation.of(of(model, "").cluster(), new ShardsView(nodes), 3, false));
     }
 
     public static ApprovalCase keysOfUnassignedSlots() {

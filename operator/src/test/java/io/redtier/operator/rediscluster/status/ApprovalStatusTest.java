@@ -96,6 +96,74 @@ class ApprovalStatusTest {
         assertThat(script(Optional.empty(), ObservedNodes.primary(0), 2)).isNull();
     }
 
+    @Test
+    void anAcceptedRepairStaysPendingWhileThePodAsks() {
+        String id = "0123456789abcdef";
+        String log = new ApprovalSentence(id, "repair the file").format(cluster);
+        List<PendingApproval> first = script(StartFailures.afterExit(log), ObservedNodes.stopped(0), 0);
+        cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, id));
+
+        for (int second : List.of(1, 600)) {
+            assertThat(script(StartFailures.afterExit(log), ObservedNodes.stopped(0), second)).isEqualTo(first);
+            assertThat(cluster.getStatus().getAcceptedApproval()).isEqualTo(id);
+        }
+        assertThat(script(Optional.empty(), ObservedNodes.primary(0), 601)).isNull();
+    }
+
+    @Test
+    void aRestartWithAnEmptyVolumeIsAcceptedWhenItIsPlanned() {
+        ApprovalCase claim = RolloutApprovalCases.deletedClaim();
+        String id = approve(claim);
+
+        assertThat(report(claim, 1).getAcceptedApproval()).isEqualTo(id);
+        assertThat(claim.cluster().getStatus().getPendingApprovals()).isNull();
+    }
+
+    @Test
+    void aRetryIsNotAcceptedIfTheSpecIsReverted() {
+        ApprovalCase retry = RolloutApprovalCases.rolledBack();
+        approve(retry);
+        retry.cluster().getMetadata().setGeneration(2L);
+
+        assertThat(report(ApprovalCase.ofError(retry.cluster(), Optional::empty), 1).getAcceptedApproval()).isNull();
+    }
+
+    @Test
+    void aRetryIsAcceptedAtTheEndOfAPause() {
+        ApprovalCase retry = RolloutApprovalCases.rolledBack();
+        retry.cluster().getMetadata().setGeneration(1L);
+        retry.cluster().getSpec().setPaused(true);
+        String id = approve(retry);
+        assertThat(report(retry, 1).getAcceptedApproval()).isNull();
+
+        retry.cluster().getSpec().setPaused(false);
+        retry.cluster().getMetadata().setGeneration(2L);
+        assertThat(report(retry, 2).getAcceptedApproval()).isEqualTo(id);
+    }
+
+    @Test
+    void eachShardGetsItsOwnTimeEvenIfTheIdsChange() {
+        RedisCluster sharded = ShardApprovalCases.missingShard().cluster();
+
+        assertThat(offeredSlots(sharded, State.UP, 0)).isEmpty();
+        assertThat(offeredSlots(sharded, State.UP, 60)).containsExactly("5461-10921");
+        assertThat(offeredSlots(sharded, State.STOPPED, 70)).containsExactly("5461-10921");
+        assertThat(offeredSlots(sharded, State.STOPPED, 130)).hasSize(2);
+    }
+
+    @Test
+    void aLoadingNodeDelaysOnlyTheOfferForItsShard() {
+        RedisCluster sharded = ShardApprovalCases.missingShard().cluster();
+
+        assertThat(offeredSlots(sharded, State.LOADING, 0)).isEmpty();
+        assertThat(offeredSlots(sharded, State.LOADING, 60)).containsExactly("5461-10921");
+    }
+
+    private List<String> offeredSlots(RedisCluster sharded, State third, int second) {
+        report(sharded, ShardApprovalCases.outage(State.STOPPED, third, "uid-" + second), second);
+        return ApprovalStatus.previous(sharded).stream().map(entry -> entry.getAllows().split(" ", -1)[2]).toList();
+    }
+
     private List<PendingApproval> script(Optional<PodStartFailure> failure, NodeView node, int second) {
         RollingPod pod = new RollingPod("shop-0", "1", true, false, false, ApprovalCase.START, failure, false);
         ClusterState state = ApprovalCase.state(

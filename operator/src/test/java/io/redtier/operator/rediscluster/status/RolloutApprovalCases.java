@@ -9,6 +9,8 @@ import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.DataVolumes.DeletedClaim;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ClusterState;
+import io.redtier.operator.rediscluster.observation.KubernetesFaults;
 import io.redtier.operator.rediscluster.observation.VolumeReplacement;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
@@ -67,13 +69,18 @@ public final class RolloutApprovalCases {
         RollingUpdate update = ApprovalCase.rollout(
                         new RollingPod("shop-0", "1", false, true, false, ApprovalCase.START, Optional.empty(), false))
                 .rollingUpdate();
-        return ApprovalCase.ofPlan(
+        return new ApprovalCase(
                 cluster,
                 () -> {
                     ClusterObservation observed = ClusterObservation.of(cluster, view, 1)
                             .with(update, MaintenanceWindow.ALWAYS, Duration.ofMinutes(10), ApprovalCase.START);
-                    return VolumeReplacement.plan(cluster, observed, update, claims).observation();
-                },
-                "Restart shop-0");
+                    VolumeReplacement.Result result = VolumeReplacement.plan(cluster, observed, update, claims);
+                    ClusterState state = ApprovalCase.state(result.observation())
+                            .with(new KubernetesFaults(result.problem(), List.of(), Optional.empty()));
+                    return new ApprovalCase.Outcome(
+                            state,
+                            List.of(),
+                            state.plan().steps().stream().anyMatch(step -> step.describe().equals("Restart shop-0")));
+                });
     }
 }
