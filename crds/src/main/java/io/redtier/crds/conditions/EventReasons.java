@@ -11,7 +11,9 @@ public interface EventReasons {
                 "FormedCluster",
                 "The RedisCluster has its first primary, or all slots are assigned for the first time.");
         EventReason READY = normal("Ready", "The RedisCluster became ready.");
-        EventReason PRIMARY_ELECTED = normal("PrimaryElected", "The operator promoted a Redis node to primary. A new, empty RedisCluster reports only `FormedCluster`.");
+        EventReason PRIMARY_ELECTED = normal(
+                "PrimaryElected",
+                "The operator promoted a Redis node to primary. A new, empty RedisCluster reports only `FormedCluster`.");
         EventReason PRIMARY_CONFIRMED = warning(
                 "PrimaryConfirmed",
                 "The operator kept the primary without a majority of the sentinels. Writes that only the unreachable pods hold will be discarded.");
@@ -23,7 +25,8 @@ public interface EventReasons {
         EventReason FAILOVER_STARTED = normal(
                 "FailoverStarted",
                 "The operator started a failover in Cluster mode, or lowered the sentinels' `downAfter` after a crash of the primary.");
-        EventReason REPLICA_ATTACHED = normal("ReplicaAttached", "Replicas are in sync with their primary. A new RedisCluster reports only `Ready`.");
+        EventReason REPLICA_ATTACHED = normal(
+                "ReplicaAttached", "Replicas are in sync with their primary. A new RedisCluster reports only `Ready`.");
         EventReason REPLICA_RELEASED = normal("ReplicaReleased", "A spare replica was reset and left the cluster.");
         EventReason POD_RESTARTED = normal("PodRestarted", "The operator restarted a pod.");
         EventReason KEYS_EVICTED = warning(
@@ -50,7 +53,8 @@ public interface EventReasons {
         EventReason SCALED_IN = normal("ScaledIn", "The autoscaler removed shards or replicas.");
         EventReason CONFIGURATION_SET = normal("ConfigurationSet", "Directives were changed on running Redis nodes.");
         EventReason USERS_CHANGED = normal(
-                "UsersChanged", "ACL users were created, changed or deleted, or restored after a change on a running pod. An ExternalRedis also gets this Event.");
+                "UsersChanged",
+                "ACL users were created, changed or deleted, or restored after a change on a running pod. An ExternalRedis also gets this Event.");
         EventReason PASSWORDS_ROTATED = normal("PasswordsRotated", "The operator rotated passwords.");
         EventReason CONNECTIONS_CLOSED = normal(
                 "ConnectionsClosed",

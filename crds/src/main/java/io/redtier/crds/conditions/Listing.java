@@ -47,7 +47,8 @@ public final class Listing {
     public static List<String> first(Collection<String> all, int max) {
         return all.size() <= max
                 ? List.copyOf(all)
-                : Stream.concat(all.stream().limit(max), Stream.of(rest(all, max))).toList();
+                : Stream.concat(all.stream().limit(max), Stream.of(rest(all, max)))
+                        .toList();
     }
 
     private static String rest(Collection<String> all, int max) {

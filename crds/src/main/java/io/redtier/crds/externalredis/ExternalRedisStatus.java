@@ -65,6 +65,7 @@ public class ExternalRedisStatus {
             "Who uses the memory, estimated by sampling. Present while policies use this Redis and it has keys.")
     private ClusterUsageStatus usage;
 
-    @JsonPropertyDescription("Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
+    @JsonPropertyDescription(
+            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
     private List<ConditionDetail> details;
 }

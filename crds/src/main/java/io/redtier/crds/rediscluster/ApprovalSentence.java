@@ -20,7 +20,8 @@ public record ApprovalSentence(String id, String allows) {
 
     /** Returns the sentence, without a final period. */
     public String format(RedisCluster cluster) {
-        return "To " + allows + ": kubectl annotate rdc " + cluster.getMetadata().getName() + " -n "
+        return "To " + allows + ": kubectl annotate rdc "
+                + cluster.getMetadata().getName() + " -n "
                 + cluster.getMetadata().getNamespace() + " --overwrite " + ANNOTATION + "=" + id;
     }
 

@@ -25,7 +25,9 @@ public final class RestoreCapacity {
         boolean fitsAsItIs = backup.usedMemory() <= limit * MARGIN;
         if (!evicts(cluster)) {
             // Fewer shards lose nothing here: a scale-in that does not fit is rejected later.
-            return fitsAsItIs ? Optional.empty() : Optional.of(BackupRestored.TOO_LARGE.with(shortage(backup.usedMemory(), limit)));
+            return fitsAsItIs
+                    ? Optional.empty()
+                    : Optional.of(BackupRestored.TOO_LARGE.with(shortage(backup.usedMemory(), limit)));
         }
         ApprovalRequest approval = new ApprovalRequest(
                 ApprovalKind.RestoreWithEviction,

@@ -56,7 +56,9 @@ record Discovery(Servers servers, boolean anyVersion) {
             } catch (Obstacle e) {
                 first = first == null || e.reason() == ExternalReady.NOT_ALLOWED ? e : first;
             } catch (JedisException e) {
-                first = first == null ? new Obstacle(ExternalReady.REFUSED, endpoint + ": " + Brief.quote(e.getMessage())) : first;
+                first = first == null
+                        ? new Obstacle(ExternalReady.REFUSED, endpoint + ": " + Brief.quote(e.getMessage()))
+                        : first;
             }
         }
         throw first;

@@ -138,7 +138,10 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     private void report(ExternalRedis external, ExternalRedisStatus status, Look look) {
         if (!look.changes().isEmpty()) {
-            events.record(external, ClusterEvent.USERS_CHANGED, look.changes().stream().distinct().collect(Listing.clauses()));
+            events.record(
+                    external,
+                    ClusterEvent.USERS_CHANGED,
+                    look.changes().stream().distinct().collect(Listing.clauses()));
         }
         List<Condition> before =
                 external.getStatus() == null ? null : external.getStatus().getConditions();

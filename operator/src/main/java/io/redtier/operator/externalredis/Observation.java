@@ -86,7 +86,8 @@ public class Observation {
         } catch (JedisException e) {
             return new Look(
                     Optional.of(new Obstacle(
-                            ExternalReady.REFUSED, "a Redis node denies the operator access: " + Brief.quote(e.getMessage()))),
+                            ExternalReady.REFUSED,
+                            "a Redis node denies the operator access: " + Brief.quote(e.getMessage()))),
                     List.of(),
                     List.of(),
                     Optional.empty(),

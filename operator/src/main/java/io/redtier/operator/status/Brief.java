@@ -66,9 +66,8 @@ public final class Brief {
     public static List<ConditionDetail> replaceDetail(List<ConditionDetail> before, StatusCondition changed) {
         List<ConditionDetail> details = Stream.concat(
                         Stream.ofNullable(details(List.of(changed))).flatMap(List::stream),
-                        Stream.ofNullable(before)
-                                .flatMap(List::stream)
-                                .filter(detail -> !detail.getType().equals(changed.type())))
+                        Stream.ofNullable(before).flatMap(List::stream).filter(detail -> !detail.getType()
+                                .equals(changed.type())))
                 .toList();
         return details.isEmpty() ? null : details;
     }

@@ -51,8 +51,10 @@ class ActionableAlertsIT {
         try (MonitoredCluster started = MonitoredCluster.start(directory, 2)) {
             cluster = started;
             // This alert waits five minutes, in which the other steps run.
-            requireApproval(new ClusterUnderTest(cluster.kubernetes(), "approval", STANDALONE.formatted("noeviction", 0)));
-            ClusterUnderTest cache = new ClusterUnderTest(cluster.kubernetes(), "cache", STANDALONE.formatted("allkeys-lru", 0));
+            requireApproval(
+                    new ClusterUnderTest(cluster.kubernetes(), "approval", STANDALONE.formatted("noeviction", 0)));
+            ClusterUnderTest cache =
+                    new ClusterUnderTest(cluster.kubernetes(), "cache", STANDALONE.formatted("allkeys-lru", 0));
             ClusterUnderTest shop = new ClusterUnderTest(cluster.kubernetes(), "shop", SENTINEL.formatted(0));
 
             cache.awaitHealthy();
@@ -138,9 +140,9 @@ class ActionableAlertsIT {
     private static void rollOut(ClusterUnderTest shop) {
         List<String> before = podUids(shop);
         shop.apply(SENTINEL.formatted(1));
-        await("all Redis pods are replaced").atMost(PATIENCE).untilAsserted(() -> assertThat(podUids(shop))
-                .hasSize(2)
-                .doesNotContainAnyElementsOf(before));
+        await("all Redis pods are replaced")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(podUids(shop)).hasSize(2).doesNotContainAnyElementsOf(before));
         shop.awaitApplied();
         shop.awaitData(100);
     }
@@ -177,7 +179,9 @@ class ActionableAlertsIT {
     }
 
     private static List<String> podUids(ClusterUnderTest shop) {
-        return shop.pods("redis").stream().map(pod -> pod.getMetadata().getUid()).toList();
+        return shop.pods("redis").stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .toList();
     }
 
     private static NodeStatus node(ClusterUnderTest shop, NodeRole role) {

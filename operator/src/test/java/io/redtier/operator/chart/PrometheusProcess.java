@@ -97,12 +97,14 @@ final class PrometheusProcess implements AutoCloseable {
     /** Returns the alert name and the namespace of each series in the result of a query. */
     List<String> alerts(String query) {
         return StreamSupport.stream(query(query).spliterator(), false)
-                .map(series -> series.at("/metric/alertname").asText() + " " + series.at("/metric/namespace").asText())
+                .map(series -> series.at("/metric/alertname").asText() + " "
+                        + series.at("/metric/namespace").asText())
                 .toList();
     }
 
     private JsonNode query(String query) {
-        return read("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)).at("/data/result");
+        return read("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
+                .at("/data/result");
     }
 
     private JsonNode read(String path) {

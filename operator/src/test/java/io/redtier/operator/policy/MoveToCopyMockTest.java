@@ -82,7 +82,6 @@ class MoveToCopyMockTest {
 
                 requestTheMove();
                 assertThat(app.health().clusters()).containsOnlyKeys(NAMESPACE + "/externalredis.legacy");
-                
 
                 onSource.configSet("min-replicas-to-write", "1000");
                 world.eventually("the offsets are equal", () -> assertThat(offset(onCopy))
@@ -96,7 +95,8 @@ class MoveToCopyMockTest {
 
                 world.eventually("the pod is annotated", () -> assertThat(
                                 objects.pod().get().getMetadata().getAnnotations())
-                        .hasEntrySatisfying("redtier.io/policies-refreshed-at", time -> assertThat(Instant.parse(time)).isAfter(promoted)));
+                        .hasEntrySatisfying("redtier.io/policies-refreshed-at", time -> assertThat(Instant.parse(time))
+                                .isAfter(promoted)));
                 mount(copy);
                 world.condition(NAMESPACE, "data", "Enforced", "Enforced");
                 world.condition(RateLimitPolicy.class, NAMESPACE, "limits", "Enforced", "Enforced");

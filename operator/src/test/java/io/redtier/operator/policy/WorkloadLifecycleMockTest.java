@@ -39,9 +39,9 @@ class WorkloadLifecycleMockTest {
 
         world.restartOperator();
         applyPolicy("later", "2h");
-        world.eventually("the change is published", () -> assertThat(
-                        world.inRedis("later").generation())
-                .isGreaterThan(generation));
+        world.eventually(
+                "the change is published",
+                () -> assertThat(world.inRedis("later").generation()).isGreaterThan(generation));
 
         assertThat(pod.get().getMetadata().getAnnotations()).isEmpty();
     }
@@ -69,15 +69,25 @@ class WorkloadLifecycleMockTest {
     }
 
     private void scale(int replicas) {
-        world.client().apps().deployments().inNamespace("idle").withName("catalog").edit(deployment -> {
-            deployment.getSpec().setReplicas(replicas);
-            return deployment;
-        });
+        world.client()
+                .apps()
+                .deployments()
+                .inNamespace("idle")
+                .withName("catalog")
+                .edit(deployment -> {
+                    deployment.getSpec().setReplicas(replicas);
+                    return deployment;
+                });
     }
 
     private void applyPolicy(String namespace, String ttl) {
         world.objects()
-                .cachePolicy(namespace, "catalog", "{name: redis}", namespace + ":", "caches: {products: {ttl: " + ttl + "}}");
+                .cachePolicy(
+                        namespace,
+                        "catalog",
+                        "{name: redis}",
+                        namespace + ":",
+                        "caches: {products: {ttl: " + ttl + "}}");
     }
 
     private Resource<Pod> createPod(String namespace) {

@@ -46,7 +46,9 @@ class BriefTest {
         for (int length = 850; length < 1024; length++) {
             String event = Brief.ofEvent("x".repeat(length) + ". " + COMMAND + ". " + "more ".repeat(50));
 
-            assertThat(event.replace(COMMAND, "")).doesNotContain("To ", "kubectl").endsWith("the full text)");
+            assertThat(event.replace(COMMAND, ""))
+                    .doesNotContain("To ", "kubectl")
+                    .endsWith("the full text)");
         }
     }
 

@@ -55,7 +55,8 @@ final class ApproveCommand extends ClusterCommand {
             throw new PluginFailure(ExitCode.NOT_WELL, "cannot approve: " + outdated.get());
         }
         String status = "kubectl redtier status " + name + " -n " + kubectl.namespace();
-        if (id.equals(cluster.at("/status/acceptedApproval").textValue()) && !ids(cluster).contains(id)) {
+        if (id.equals(cluster.at("/status/acceptedApproval").textValue())
+                && !ids(cluster).contains(id)) {
             terminal.out().println("already approved; check progress with: " + status);
             return ExitCode.OK;
         }

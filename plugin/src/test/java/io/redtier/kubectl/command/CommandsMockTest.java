@@ -142,7 +142,8 @@ class CommandsMockTest extends CommandFixture {
         report(SHOP + "  acceptedApproval: evict-1\n", RedisCluster.class);
 
         assertThat(kubectl.run("approve", "shop", "evict-1", "--yes"))
-                .isEqualTo(new Result(0, "already approved; check progress with: kubectl redtier status shop -n default\n", ""));
+                .isEqualTo(new Result(
+                        0, "already approved; check progress with: kubectl redtier status shop -n default\n", ""));
         assertThat(annotation("redtier.io/approve")).isNull();
     }
 

@@ -69,8 +69,7 @@ public final class SpecConditions {
         });
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(PathsNeverMatch.FOREIGN_SYNTAX.with(
-                        String.join("; ", Listing.first(found, NAMED))));
+                : Optional.of(PathsNeverMatch.FOREIGN_SYNTAX.with(String.join("; ", Listing.first(found, NAMED))));
     }
 
     private static void foreign(String field, List<String> paths, List<String> found) {

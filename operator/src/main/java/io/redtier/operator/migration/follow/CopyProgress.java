@@ -81,8 +81,7 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
                 .min(Comparator.comparing(found -> found.approval() == null));
         if (problem.isPresent()) {
             status.setPhase(SourcePhase.Interrupted);
-            return new CopyProgress(
-                    status, condition(problem.get(), cluster));
+            return new CopyProgress(status, condition(problem.get(), cluster));
         }
         if (streaming
                 && followers.size() == shards.size()
@@ -139,8 +138,10 @@ record CopyProgress(SourceStatus status, StatusCondition condition) {
     }
 
     private static StatusCondition condition(Problem problem, RedisCluster cluster) {
-        StatusCondition finding =
-                SourceFollowing.TYPE.reason(problem.reason().name()).orElseThrow().with(problem.message());
+        StatusCondition finding = SourceFollowing.TYPE
+                .reason(problem.reason().name())
+                .orElseThrow()
+                .with(problem.message());
         if (problem.approval() == null) {
             return finding;
         }

@@ -105,8 +105,7 @@ final class SourceChecks {
                 .filter(node -> node.data().keys() > 0)
                 .map(NodeView::pod)
                 .collect(Listing.names());
-        ApprovalRequest erase =
-                new ApprovalRequest(
+        ApprovalRequest erase = new ApprovalRequest(
                 ApprovalKind.OverwriteTarget,
                 ApprovalRequest.idOf("overwrite " + cluster.getMetadata().getUid()),
                 "erase them",
@@ -114,9 +113,8 @@ final class SourceChecks {
         if (holders.isEmpty() || erase.isTaken(ClusterSpec.approved(cluster))) {
             return Optional.empty();
         }
-        StatusCondition finding = SourceCompatible.TARGET_NOT_EMPTY.with(
-                "the copy would erase the keys on " + holders + ". To keep them, delete the RedisCluster and create it"
-                        + " without spec.source");
+        StatusCondition finding = SourceCompatible.TARGET_NOT_EMPTY.with("the copy would erase the keys on " + holders
+                + ". To keep them, delete the RedisCluster and create it" + " without spec.source");
         return Optional.of(ApprovalOffers.condition(finding, cluster, erase));
     }
 }

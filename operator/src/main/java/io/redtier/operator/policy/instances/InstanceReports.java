@@ -91,7 +91,8 @@ public class InstanceReports {
             Instant due = last.next(document, now, settings.verifyEvery());
             Duration next = due.isAfter(now) ? Duration.between(now, due) : Duration.ZERO;
             boolean idle = last.reports().isEmpty() && pods.isScaledToZero(result.workload());
-            return result.with(idle ? PublishResult.Instances.SCALED_TO_ZERO : last.instances(), last.isFresh(now), next);
+            return result.with(
+                    idle ? PublishResult.Instances.SCALED_TO_ZERO : last.instances(), last.isFresh(now), next);
         }
     }
 

@@ -123,14 +123,19 @@ public record PublishResult(
      * @param withoutSidecar the ready pods that asked for a sidecar and have none, sorted
      */
     public record Instances(
-            List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar, boolean scaledToZero) {
+            List<InstanceReport> reports,
+            List<String> silent,
+            List<String> ignored,
+            List<String> withoutSidecar,
+            boolean scaledToZero) {
 
         /** Nobody has said anything: an application without Redtier, as far as is known. */
         static final Instances UNKNOWN = new Instances(List.of(), List.of());
 
         public static final Instances SCALED_TO_ZERO = new Instances(List.of(), List.of(), List.of(), List.of(), true);
 
-        public Instances(List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar) {
+        public Instances(
+                List<InstanceReport> reports, List<String> silent, List<String> ignored, List<String> withoutSidecar) {
             this(reports, silent, ignored, withoutSidecar, false);
         }
 

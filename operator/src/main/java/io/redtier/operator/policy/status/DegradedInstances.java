@@ -42,9 +42,8 @@ final class DegradedInstances {
         if (problems.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(InstancesDegraded.REDIS_NODE_UNUSABLE.with(
-                String.join("; ", Listing.first(problems, NAMED))
-                        + ". Check the Redis node, NetworkPolicies, and the instance's log"));
+        return Optional.of(InstancesDegraded.REDIS_NODE_UNUSABLE.with(String.join("; ", Listing.first(problems, NAMED))
+                + ". Check the Redis node, NetworkPolicies, and the instance's log"));
     }
 
     private static Optional<String> problem(InstanceReport report, ClusterId cluster) {

@@ -239,8 +239,8 @@ public class PolicyReporter {
         events.record(
                 policy,
                 PolicyEvent.CACHES_EMPTIED,
-                "purged " + Listing.names(emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION
-                        + "=" + emptied.getRequest());
+                "purged " + Listing.names(emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION + "="
+                        + emptied.getRequest());
     }
 
     /** Records a reset. The subject is named only if the policy allows subjects in its status. */

@@ -225,11 +225,13 @@ public final class PolicyStatuses {
                     + " policy document and reach its Redis");
         }
         if (complete.isEmpty() && !publishResults.isEmpty()) {
-            return Enforced.SCALED_TO_ZERO.with("all workloads of this policy are scaled to zero; the policy is published for their next pods");
+            return Enforced.SCALED_TO_ZERO.with(
+                    "all workloads of this policy are scaled to zero; the policy is published for their next pods");
         }
         return Enforced.ENFORCED.with(complete.entrySet().stream()
-                .map(entry -> coverage(entry.getValue().total()) + " of " + entry.getKey())
-                .collect(Listing.names()) + ignoredPods(publishResults.keySet()));
+                        .map(entry -> coverage(entry.getValue().total()) + " of " + entry.getKey())
+                        .collect(Listing.names())
+                + ignoredPods(publishResults.keySet()));
     }
 
     private static String coverage(int instances) {

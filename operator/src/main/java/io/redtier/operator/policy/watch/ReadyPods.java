@@ -37,7 +37,9 @@ public record ReadyPods(PolicyWatch watch, KubernetesClient client) {
     public boolean isScaledToZero(Workload workload) {
         return watch.podSelector(workload).isPresent()
                 ? watch.isScaledToZero(workload)
-                : selected(workload).filter(labels -> !watch.hasPods(workload, labels)).isPresent();
+                : selected(workload)
+                        .filter(labels -> !watch.hasPods(workload, labels))
+                        .isPresent();
     }
 
     /** Lists the pods of a workload that have a host name. */

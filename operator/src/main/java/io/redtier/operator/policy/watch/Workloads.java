@@ -41,7 +41,12 @@ final class Workloads {
         var apps = client.apps();
         add(informers, scope.all(apps.deployments()), Deployment.class, "spec.replicas", "status.readyReplicas");
         add(informers, scope.all(apps.statefulSets()), StatefulSet.class, "spec.replicas", "status.readyReplicas");
-        add(informers, scope.all(apps.daemonSets()), DaemonSet.class, "status.desiredNumberScheduled", "status.numberReady");
+        add(
+                informers,
+                scope.all(apps.daemonSets()),
+                DaemonSet.class,
+                "status.desiredNumberScheduled",
+                "status.numberReady");
         byKind.put(
                 InjectedPod.CRON_JOB,
                 informers.addFields(
@@ -49,10 +54,15 @@ final class Workloads {
     }
 
     private <T extends HasMetadata> void add(
-            Informers informers, List<? extends Informable<T>> objects, Class<T> type, String desiredPods, String readyPods) {
+            Informers informers,
+            List<? extends Informable<T>> objects,
+            Class<T> type,
+            String desiredPods,
+            String readyPods) {
         byKind.put(
                 type.getSimpleName(),
-                informers.addFields(objects, type, client, this::workloadChanged, "spec.selector", desiredPods, readyPods));
+                informers.addFields(
+                        objects, type, client, this::workloadChanged, "spec.selector", desiredPods, readyPods));
     }
 
     /** Whether a workload exists. */

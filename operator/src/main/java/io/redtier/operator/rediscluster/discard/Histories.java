@@ -58,7 +58,11 @@ public final class Histories {
             History history = byPod.get(node.pod());
             history = history == null ? null : history.after(node, nodes);
             if (history != null && history.isOverwritten(node)) {
-                history.discard(node, nodes, copiedBy(node, nodes), new Period(agreements.withPrimaryOf(node, nodes), now))
+                history.discard(
+                                node,
+                                nodes,
+                                copiedBy(node, nodes),
+                                new Period(agreements.withPrimaryOf(node, nodes), now))
                         .ifPresent(found::add);
             } else if (history != null && !history.isContinuedBy(node, nodes)) {
                 next.put(node.pod(), history);

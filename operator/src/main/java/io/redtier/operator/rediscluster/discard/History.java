@@ -86,7 +86,8 @@ record History(
         if (seen) {
             Sighting now =
                     !node.isPrimary() ? Sighting.DEMOTED : promoted.isEmpty() ? Sighting.PRIMARY : Sighting.REPLACED;
-            return new History(uid, node.data(), counts, next, fork, now, switchedOver, evidence.afterReply(node, others, counts));
+            return new History(
+                    uid, node.data(), counts, next, fork, now, switchedOver, evidence.afterReply(node, others, counts));
         }
         // A terminating primary that already has a successor has handed over. Redis is also silent while it shuts down.
         boolean cutOff = node.state() == State.UNREACHABLE
@@ -94,10 +95,12 @@ record History(
                 && (!node.terminating() || (fork < 0 && !evidence.isGraceful()))
                 && sighting != Sighting.DEMOTED;
         if (cutOff || sighting == Sighting.UNREACHABLE) {
-            return new History(uid, last, counts, next, fork, Sighting.UNREACHABLE, switchedOver && !cutOff, Shutdown.NONE);
+            return new History(
+                    uid, last, counts, next, fork, Sighting.UNREACHABLE, switchedOver && !cutOff, Shutdown.NONE);
         }
         boolean deleted = node.terminating() || !uid.equals(node.uid());
-        return new History(uid, last, counts, next, fork, sighting, switchedOver, deleted ? evidence.afterDeletion() : evidence);
+        return new History(
+                uid, last, counts, next, fork, sighting, switchedOver, deleted ? evidence.afterDeletion() : evidence);
     }
 
     /** Returns whether the node has become a replica in another history. */
@@ -140,7 +143,8 @@ record History(
                 ? Math.max(0, seen - lag.uncertain(forkOffset)) + own
                 : Math.max(0, own - lag.uncertain(forkOffset));
         boolean possible = (bytes > 0 && lag.mayExist()) || (unseen.orElse(1) > 0 && mayHaveWrittenUnseen(node));
-        boolean replicated = switchedOver || (sighting == Sighting.DEMOTED && bytes == PING_BYTES)
+        boolean replicated = switchedOver
+                || (sighting == Sighting.DEMOTED && bytes == PING_BYTES)
                 || (shutdown.deleted() && bytes <= PING_BYTES);
         boolean lost = least > 0 || (possible && !replicated);
         OptionalLong most = unseen.isPresent() && (lag.exact() || bytes == 0)

@@ -26,7 +26,8 @@ record Shutdown(boolean deleted, Map<String, Long> copies) {
         replicas.forEach(replica -> next.put(replica.pod(), replica.data().offset()));
         // The preStop hook demotes a primary only after its successor has caught up.
         if (primary.isPrimary() || !primary.terminating()) {
-            next.keySet().removeIf(pod -> !lags.containsKey(pod) || lags.get(pod).count() > 0);
+            next.keySet()
+                    .removeIf(pod -> !lags.containsKey(pod) || lags.get(pod).count() > 0);
         }
         replicas.stream().filter(replica -> !replica.isCloseBehind(primary)).forEach(late -> next.remove(late.pod()));
         return new Shutdown(primary.terminating() || (deleted && replicas.isEmpty()), next);
@@ -72,11 +73,9 @@ record Shutdown(boolean deleted, Map<String, Long> copies) {
     boolean isPreservedBy(NodeView successor) {
         Long offset = copies.get(successor.pod());
         WriteProgress progress = successor.data().progress();
-        // A restarted node forgets its fork when its first replica connects, but starts its backlog at the loaded offset.
+        // A restarted node forgets its fork when its first replica connects, but starts its backlog at the loaded
+        // offset.
         long inherited = progress.forkOffset() >= 0 ? progress.forkOffset() : progress.backlogStart() - 1;
-        return deleted
-                && offset != null
-                && (successor.data().storage().appendOnly()
-                        || inherited >= offset);
+        return deleted && offset != null && (successor.data().storage().appendOnly() || inherited >= offset);
     }
 }

@@ -55,8 +55,7 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
         if (full.isEmpty() && unobserved.isEmpty()) {
             return Optional.empty();
         }
-        ApprovalRequest approval =
-                new ApprovalRequest(
+        ApprovalRequest approval = new ApprovalRequest(
                 ApprovalKind.LowerMaxMemory,
                 ApprovalRequest.idOf("lower maxmemory " + Rollout.edit(cluster)),
                 "lower maxmemory anyway",

@@ -136,7 +136,8 @@ public class PlanExecution {
             } catch (JedisException | KubernetesClientException e) {
                 cooldown.failed(step);
                 return new Outcome(
-                        done, Optional.of(step.describe() + " failed and will be retried: " + Brief.quote(e.getMessage())));
+                        done,
+                        Optional.of(step.describe() + " failed and will be retried: " + Brief.quote(e.getMessage())));
             }
             cooldown.done(step);
             LOG.infof("%s: %s", step.describe(), step.reason());

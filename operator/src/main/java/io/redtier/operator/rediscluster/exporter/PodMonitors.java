@@ -80,7 +80,9 @@ public final class PodMonitors {
             if (wanted.isEmpty()) {
                 // Where the operator may not look, it has written none.
                 boolean none = unknown || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
-                return none ? Optional.empty() : Optional.of("the PodMonitor cannot be deleted: " + Brief.quote(e.getMessage()));
+                return none
+                        ? Optional.empty()
+                        : Optional.of("the PodMonitor cannot be deleted: " + Brief.quote(e.getMessage()));
             }
             return Optional.of(
                     unknown

@@ -245,6 +245,4 @@ public final class ClusterSpec {
                 IsolationFencing.isOn(cluster),
                 !hasSentinels || !Boolean.FALSE.equals(sentinel.getConfirmPrimaryAutomatically()));
     }
-
-    
 }

@@ -40,7 +40,10 @@ final class ApprovalUse {
 
     private static RedisCluster withoutApproval(RedisCluster cluster) {
         RedisCluster copy = new RedisCluster();
-        copy.setMetadata(cluster.getMetadata().edit().removeFromAnnotations(ClusterSpec.APPROVE).build());
+        copy.setMetadata(cluster.getMetadata()
+                .edit()
+                .removeFromAnnotations(ClusterSpec.APPROVE)
+                .build());
         copy.setSpec(cluster.getSpec());
         copy.setStatus(cluster.getStatus());
         return copy;

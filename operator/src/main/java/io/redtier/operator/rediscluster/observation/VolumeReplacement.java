@@ -41,10 +41,10 @@ public final class VolumeReplacement {
 
         ApprovalRequest approval() {
             return new ApprovalRequest(
-                ApprovalKind.RestartWithEmptyVolume,
-                ApprovalRequest.idOf("restart with an empty volume " + node.uid() + " " + claim.uid()),
-                "restart " + node.pod() + " with an empty volume and lose the data that only it holds",
-                "any data that exists only on " + node.pod());
+                    ApprovalKind.RestartWithEmptyVolume,
+                    ApprovalRequest.idOf("restart with an empty volume " + node.uid() + " " + claim.uid()),
+                    "restart " + node.pod() + " with an empty volume and lose the data that only it holds",
+                    "any data that exists only on " + node.pod());
         }
     }
 

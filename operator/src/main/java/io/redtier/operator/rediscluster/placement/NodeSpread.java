@@ -120,8 +120,7 @@ public final class NodeSpread implements ConditionSource {
                 .collect(Collectors.groupingBy(
                         group -> group.pods().get(0).machine(), TreeMap::new, Collectors.toList()));
         return byNode.entrySet().stream()
-                .map(entry -> names(entry.getValue())
-                        + " on node " + entry.getKey())
+                .map(entry -> names(entry.getValue()) + " on node " + entry.getKey())
                 .collect(Listing.clauses());
     }
 

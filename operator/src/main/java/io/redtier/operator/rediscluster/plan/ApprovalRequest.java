@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param mayBeUndone whether an unreachable Redis node can undo the step, and the writes after it, when it returns
  * @param outage the outage that the step ends, if it gives up the data of missing pods
  */
-public record ApprovalRequest(ApprovalKind kind, String id, String what, String discards, boolean mayBeUndone, Outage outage) {
+public record ApprovalRequest(
+        ApprovalKind kind, String id, String what, String discards, boolean mayBeUndone, Outage outage) {
 
     /**
      * What waits for missing pods.
@@ -56,7 +57,12 @@ public record ApprovalRequest(ApprovalKind kind, String id, String what, String 
     /** Returns the same request, with the warning that the step is undone if {@code event} happens. */
     public ApprovalRequest undoneIf(String event) {
         return new ApprovalRequest(
-                kind, id, what + "; this step can be undone, with the writes after it, if " + event, discards, true, outage);
+                kind,
+                id,
+                what + "; this step can be undone, with the writes after it, if " + event,
+                discards,
+                true,
+                outage);
     }
 
     /** Returns the same request for an outage of {@code subject}, whose data may be on the {@code missing} nodes. */

@@ -105,7 +105,9 @@ record PodResize(Pod pod, PodTemplateSpec before, PodTemplateSpec after, String 
 
     /** Returns why the kubelet does not resize the pod; empty unless it has judged the latest request. */
     Optional<String> blocker() {
-        return pending().or(this::failure).map(condition -> condition.getReason() + ": " + Brief.quote(condition.getMessage()));
+        return pending()
+                .or(this::failure)
+                .map(condition -> condition.getReason() + ": " + Brief.quote(condition.getMessage()));
     }
 
     /** Returns whether the kubelet has accepted the resize, and cannot apply it. */

@@ -270,7 +270,8 @@ final class ResizePass {
                         ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                         room + " no other Redis node has the data of " + names,
                         List.of(subject.approvals()
-                                .request(subject.rolling().template(), "replace " + names + " and " + cost, discards))));
+                                .request(
+                                        subject.rolling().template(), "replace " + names + " and " + cost, discards))));
         return new ResizeResult(Set.copyOf(kept), pending, approval);
     }
 }

@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster.resources;
 
-import io.redtier.operator.apiclient.Placeholder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.apiclient.Placeholder;
 import io.redtier.operator.apiclient.ResolvingEventSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,10 +38,10 @@ final class OwnedObjects<T extends HasMetadata> extends ResolvingEventSource<T, 
             get(id).ifPresent(objects::add);
         }
         List<T> whole = resolve(objects);
-if (objects.stream().anyMatch(Placeholder::is)) {
-whole.forEach(OwnedObjects::shareScripts);
-}
-return new DistinctObjects<>(whole);
+        if (objects.stream().anyMatch(Placeholder::is)) {
+            whole.forEach(OwnedObjects::shareScripts);
+        }
+        return new DistinctObjects<>(whole);
     }
 
     /** Returns the objects that have the label of {@code cluster}, and belong to nobody. */

@@ -132,7 +132,9 @@ public record PodStartFailure(String reason, String message, boolean lasting) {
                 .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
                 .findFirst()
                 .map(c -> new PodStartFailure(
-                        Objects.toString(c.getReason(), "Unschedulable"), Brief.quote(Objects.toString(c.getMessage(), "")), false));
+                        Objects.toString(c.getReason(), "Unschedulable"),
+                        Brief.quote(Objects.toString(c.getMessage(), "")),
+                        false));
     }
 
     /** For people. */

@@ -66,6 +66,9 @@ public record SoleCopies(Map<String, String> byPod, String edit, String approved
                 ConfigurationApplied.RESTART_NEEDS_APPROVAL,
                 "these pods are not restarted with the new template, because their "
                         + "memory holds the only copy of their data: " + held + ". " + wayOut,
-                List.of(request(template, "restart " + names + " anyway and lose that data", "the data that is only in the memory of " + names)));
+                List.of(request(
+                        template,
+                        "restart " + names + " anyway and lose that data",
+                        "the data that is only in the memory of " + names)));
     }
 }

@@ -128,7 +128,8 @@ final class Confirmation {
                 Stream.concat(cutOff.redis().stream(), successors.stream()).toList());
         return ApprovalRequest.losing(
                 ApprovalKind.ConfirmPrimary,
-                ApprovalRequest.idOf("confirm " + primary.uid() + "=" + primary.data().replicationId() + " " + losers + " " + new Epochs(view).latest()),
+                ApprovalRequest.idOf("confirm " + primary.uid() + "="
+                        + primary.data().replicationId() + " " + losers + " " + new Epochs(view).latest()),
                 "confirm " + primary.pod() + " as the primary",
                 "any data that exists only on " + losers);
     }

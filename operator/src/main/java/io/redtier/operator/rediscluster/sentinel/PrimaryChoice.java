@@ -232,10 +232,10 @@ final class PrimaryChoice {
                     .map(NodeView::pod)
                     .collect(Collectors.joining(", "));
             ApprovalRequest approval = ApprovalRequest.losing(
-                ApprovalKind.ElectPrimary,
-                ApprovalRequest.idOf("lead", node, concerned),
-                "make " + node.describeData() + " the primary",
-                "any data that exists only on " + others);
+                    ApprovalKind.ElectPrimary,
+                    ApprovalRequest.idOf("lead", node, concerned),
+                    "make " + node.describeData() + " the primary",
+                    "any data that exists only on " + others);
             if (approval.isTaken(spec.approved())) {
                 return new Elected(node, approval.reason());
             }

@@ -101,7 +101,8 @@ final class SentinelPlanner {
                 ApprovalKind.MonitorPrimary,
                 ApprovalRequest.idOf("watch", primary, concerned),
                 "make all sentinels monitor " + primary.pod(),
-                "any data that exists only on " + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")));
+                "any data that exists only on "
+                        + rivals.stream().map(NodeView::pod).collect(Collectors.joining(", ")));
     }
 
     private Optional<String> whyMonitor(SentinelView sentinel) {

@@ -17,7 +17,8 @@ final class ApprovalRequests {
         return new ApprovalRequest(
                 ApprovalKind.EraseNode,
                 ApprovalRequest.idOf("erase " + node.id(), node.node(), List.of(node.node())),
-                "erase " + node.pod() + " and reset it; its " + node.node().data().keys() + " keys will be lost",
+                "erase " + node.pod() + " and reset it; its "
+                        + node.node().data().keys() + " keys will be lost",
                 "all keys on " + node.pod());
     }
 
@@ -39,20 +40,23 @@ final class ApprovalRequests {
         // It has to hold for as long as it takes, in which replicas may be promoted: their data do not count.
         String pods = all.stream().map(node -> node.node().uid()).collect(Collectors.joining(" "));
         return new ApprovalRequest(
-                ApprovalKind.RemoveUnreachablePods,
-                ApprovalRequest.idOf("let go " + names(unseen) + " of " + pods, unseen.get(0).node(), List.of()),
-                "remove " + names(unseen) + " without checking their data; their volumes are kept",
-                "any data that exists only on " + names(unseen))
+                        ApprovalKind.RemoveUnreachablePods,
+                        ApprovalRequest.idOf(
+                                "let go " + names(unseen) + " of " + pods,
+                                unseen.get(0).node(),
+                                List.of()),
+                        "remove " + names(unseen) + " without checking their data; their volumes are kept",
+                        "any data that exists only on " + names(unseen))
                 .during(names(unseen), views(unseen));
     }
 
     /** To fail over to a replica although others may hold more. */
     static ApprovalRequest takeover(ShardNode replica, Slots slots, List<ShardNode> unseen) {
         return ApprovalRequest.losing(
-                ApprovalKind.TakeOverSlots,
-                ApprovalRequest.idOf("takeover " + slots, replica.node(), concerned(replica, unseen)),
-                "let " + replica.node().describeData() + " take over slots " + slots,
-                "any data in these slots that exists only on " + names(unseen))
+                        ApprovalKind.TakeOverSlots,
+                        ApprovalRequest.idOf("takeover " + slots, replica.node(), concerned(replica, unseen)),
+                        "let " + replica.node().describeData() + " take over slots " + slots,
+                        "any data in these slots that exists only on " + names(unseen))
                 .during(slots.toString(), views(unseen));
     }
 
@@ -75,7 +79,10 @@ final class ApprovalRequests {
         String lost = "any data in these slots on " + names(unseen);
         ApprovalRequest request = new ApprovalRequest(
                 ApprovalKind.AssignEmptySlots,
-                ApprovalRequest.idOf("give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()), owner.node(), concerned(owner, unseen)),
+                ApprovalRequest.idOf(
+                        "give away " + slots + (overruled.isEmpty() ? "" : " over " + shard.slots()),
+                        owner.node(),
+                        concerned(owner, unseen)),
                 "give slots " + slots + " to " + owner.pod() + " without data; " + lost + " will be lost" + overruled,
                 lost + overruled);
         return withRival(request, slots, ownership).during(slots.toString(), possibleHolders(slots, unseen, ownership));
@@ -91,8 +98,10 @@ final class ApprovalRequests {
     /** The address of a failed entry may belong to another pod by now. */
     private static boolean isInOtherShard(ShardNode node, Slots slots, ShardNode witness) {
         return witness.entries().stream()
-                .filter(entry -> entry.ip().equals(node.ip()) && !entry.liveness().failed())
-                .map(entry -> witness.entryOf(entry.primaryId()).orElse(entry).claim().slots())
+                .filter(entry ->
+                        entry.ip().equals(node.ip()) && !entry.liveness().failed())
+                .map(entry ->
+                        witness.entryOf(entry.primaryId()).orElse(entry).claim().slots())
                 .anyMatch(owned -> !owned.isEmpty() && !owned.intersects(slots));
     }
 
@@ -111,7 +120,8 @@ final class ApprovalRequests {
         return new ApprovalRequest(
                 ApprovalKind.AssignSlotsWithKeys,
                 ApprovalRequest.idOf("own " + slots, keeper.node(), List.of(keeper.node())),
-                "give slots " + slots + " to " + keeper.pod() + " with the " + keeper.node().data().keys() + " keys that it holds",
+                "give slots " + slots + " to " + keeper.pod() + " with the "
+                        + keeper.node().data().keys() + " keys that it holds",
                 "any data in these slots that " + keeper.pod() + " lacks");
     }
 

@@ -65,7 +65,9 @@ final class ApprovalStatus {
                 accepted = id;
                 inForce = true;
                 // A pod acts later and can fail, so its request stays until it stops asking.
-                if (kindOf(id).filter(kind -> kind.scope() == ApprovalKind.Scope.POD).isEmpty()) {
+                if (kindOf(id)
+                        .filter(kind -> kind.scope() == ApprovalKind.Scope.POD)
+                        .isEmpty()) {
                     pending.remove(id);
                 }
             } else if (earlier.containsKey(id)) {
@@ -75,11 +77,16 @@ final class ApprovalStatus {
         }
         status.setAcceptedApproval(!inForce && pending.containsKey(accepted) ? null : accepted);
         status.setPendingApprovals(
-                pending.isEmpty() ? null : pending.values().stream().map(entry -> dated(entry, now)).toList());
+                pending.isEmpty()
+                        ? null
+                        : pending.values().stream()
+                                .map(entry -> dated(entry, now))
+                                .toList());
     }
 
     private boolean isAccepted(String id) {
-        return found.plan().approved() || kindOf(id).filter(kind -> isAccepted(id, kind)).isPresent();
+        return found.plan().approved()
+                || kindOf(id).filter(kind -> isAccepted(id, kind)).isPresent();
     }
 
     private Optional<ApprovalKind> kindOf(String id) {

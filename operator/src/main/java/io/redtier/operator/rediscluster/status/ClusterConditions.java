@@ -271,7 +271,8 @@ public final class ClusterConditions {
     private static String rolledBack(RedisCluster cluster, Refusal refusal) {
         return "rolled back: " + refusal.failure()
                 + ". The Redis pods run with the previous template"
-                + ApprovalOffers.sentence(cluster, refusal.retry()) + ". Correct the spec (version, image, resources, config)";
+                + ApprovalOffers.sentence(cluster, refusal.retry())
+                + ". Correct the spec (version, image, resources, config)";
     }
 
     /** Pods that the StatefulSet has not created: only its Events name a quota or a missing PriorityClass. */

@@ -114,7 +114,9 @@ public class ClusterEvents {
                     .filter(ClusterEvents::isReplicaInSync)
                     .isPresent();
             if (isReplicaInSync(node) && !wasInSync) {
-                byPrimary.computeIfAbsent(primaryOf(node, now), key -> new ArrayList<>()).add(node.getPod());
+                byPrimary
+                        .computeIfAbsent(primaryOf(node, now), key -> new ArrayList<>())
+                        .add(node.getPod());
             }
         }
         byPrimary.forEach((primary, pods) -> all.add(new NewEvent(

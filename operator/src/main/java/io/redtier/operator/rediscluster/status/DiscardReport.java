@@ -66,12 +66,16 @@ public class DiscardReport {
 
     /** Records that the plan for the last observation uses an approval. */
     public void recordApproval(RedisCluster cluster) {
-        histories.compute(cluster.getMetadata().getUid(), (uid, before) -> before == null ? null : before.afterApproval());
+        histories.compute(
+                cluster.getMetadata().getUid(), (uid, before) -> before == null ? null : before.afterApproval());
     }
 
     /** A pod that is replaced or stopped proves nothing, because a crash of its Kubernetes node has the same result. */
     private static boolean isShuttingDown(NodeStatus reported, NodeView now) {
-        return now.pod().equals(reported.getPod()) && now.ip().equals(reported.getIp()) && now.terminating() && now.isUp();
+        return now.pod().equals(reported.getPod())
+                && now.ip().equals(reported.getIp())
+                && now.terminating()
+                && now.isUp();
     }
 
     /** Returns the primaries of the status, except those that are shutting down gracefully. */

@@ -34,12 +34,15 @@ enum RequiredAction {
     /** Returns only the first cause. The offer to retry a rollout belongs to that rollout's failure. */
     static Optional<RequiredAction> of(RedisClusterStatus status) {
         List<PendingApproval> approvals = Objects.requireNonNullElse(status.getPendingApprovals(), List.of());
-        if (approvals.stream().anyMatch(approval -> !ApprovalKind.RetryRollout.name().equals(approval.getKind()))) {
+        if (approvals.stream()
+                .anyMatch(approval -> !ApprovalKind.RetryRollout.name().equals(approval.getKind()))) {
             return Optional.of(APPROVAL_PENDING);
         }
         // Outside a rollout, a pod may only be waiting for a drained Kubernetes node.
         boolean podsFail = has(status, ConfigurationApplied.PODS_FAILING) && has(status, Progressing.ROLLING_OUT);
-        if (podsFail || !approvals.isEmpty() || has(status, ConfigurationApplied.ROLLOUT_FAILED, Degraded.ROLLOUT_STALLED)) {
+        if (podsFail
+                || !approvals.isEmpty()
+                || has(status, ConfigurationApplied.ROLLOUT_FAILED, Degraded.ROLLOUT_STALLED)) {
             return Optional.of(ROLLOUT_FAILED);
         }
         return has(status, FleetRolloutPending.HALTED) ? Optional.of(FLEET_ROLLOUT_HALTED) : Optional.empty();

@@ -46,7 +46,9 @@ public final class StartGrace {
                 .flatMap(problem -> problem.approvals().stream())
                 .collect(Collectors.toMap(
                         Key::of,
-                        request -> isOffered(cluster, request) ? now : earlier.getOrDefault(Key.of(request), now.plus(grace)),
+                        request -> isOffered(cluster, request)
+                                ? now
+                                : earlier.getOrDefault(Key.of(request), now.plus(grace)),
                         BinaryOperator.minBy(Instant::compareTo)));
         deadlines.put(uid, due);
         // A large data set can take longer to load than any fixed period.

@@ -141,8 +141,11 @@ final class StatusBuilder {
     static Optional<RedisClusterStatus> unavailable(RedisCluster cluster, ClusterState found, Instant now) {
         return Optional.ofNullable(cluster.getStatus())
                 .filter(before -> !found.takesWrites() && Ready.TYPE.isTrueIn(before.getConditions()))
-                .map(before ->
-                        notReady(before, Phase.Unavailable, ClusterConditions.ready(cluster, StartGrace.withholdAll(found), before), now));
+                .map(before -> notReady(
+                        before,
+                        Phase.Unavailable,
+                        ClusterConditions.ready(cluster, StartGrace.withholdAll(found), before),
+                        now));
     }
 
     private static RedisClusterStatus notReady(

@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 import io.redtier.crds.conditions.EventReason;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.conditions.Listing;
-import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync.SetConfig;
 import io.redtier.operator.rediscluster.plan.DownAfterStep.Lower;
 import io.redtier.operator.rediscluster.plan.PartitionStep;
@@ -84,7 +83,8 @@ final class StepEvents {
     /** Pods join over several reconciliations. Without their names, the recorder merges the repetitions. */
     private static Action whileForming(Step step) {
         if (step instanceof Monitor monitor) {
-            return new Action("configured the sentinels to monitor ", monitor.primary().pod(), "");
+            return new Action(
+                    "configured the sentinels to monitor ", monitor.primary().pod(), "");
         }
         if (step instanceof ShardStep.Meet || step instanceof ShardStep.MeetAll) {
             return new Action("connected the new Redis nodes to each other", "", "");
@@ -98,7 +98,10 @@ final class StepEvents {
             return new Action("promoted ", promote.node().pod(), " to primary" + cause);
         }
         if (step instanceof Monitor monitor) {
-            return new Action("configured ", monitor.sentinel().pod(), " to monitor " + monitor.primary().pod() + cause);
+            return new Action(
+                    "configured ",
+                    monitor.sentinel().pod(),
+                    " to monitor " + monitor.primary().pod() + cause);
         }
         if (step instanceof Reset reset) {
             return new Action("reset ", reset.sentinel().pod(), cause);
@@ -107,7 +110,10 @@ final class StepEvents {
             return new Action("told the sentinels to fail over early", "", cause);
         }
         if (step instanceof SetConfig set) {
-            return new Action("set " + Listing.names(set.directives().keySet()) + " on ", set.node().pod(), cause);
+            return new Action(
+                    "set " + Listing.names(set.directives().keySet()) + " on ",
+                    set.node().pod(),
+                    cause);
         }
         if (step instanceof ShardStep.Takeover takeover) {
             return new Action("promoted ", takeover.replica().pod(), " to primary without an election" + cause);
@@ -122,7 +128,8 @@ final class StepEvents {
             return new Action("connected " + all.nodes().size() + " Redis nodes to each other", "", cause);
         }
         if (step instanceof ShardStep.AddSlots add) {
-            return new Action("assigned slots ", add.slots() + " to " + add.node().pod(), cause);
+            return new Action(
+                    "assigned slots ", add.slots() + " to " + add.node().pod(), cause);
         }
         if (step instanceof ShardStep.Forget forget) {
             return new Action("removed node ID ", forget.id(), " from the cluster" + cause);
@@ -131,7 +138,10 @@ final class StepEvents {
             return new Action("removed ", release.node().pod(), " from the cluster" + cause);
         }
         if (step instanceof ShardStep.Settle settle) {
-            return new Action("resolved the migration of slots ", settle.slots() + " of " + settle.owner().pod(), cause);
+            return new Action(
+                    "resolved the migration of slots ",
+                    settle.slots() + " of " + settle.owner().pod(),
+                    cause);
         }
         return new Action(step.describe(), "", cause);
     }

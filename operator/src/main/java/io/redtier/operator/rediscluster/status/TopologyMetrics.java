@@ -97,8 +97,11 @@ public class TopologyMetrics {
         Meters(MeterRegistry registry, Tags tags) {
             source = new SourceMeters(registry, tags);
             actions = Stream.of(RequiredAction.values())
-                    .map(action -> Gauge.builder("redtier.rediscluster.action.required", () -> required.equals(Optional.of(action)) ? 1 : 0)
-                            .description("1 if the RedisCluster waits for an administrator for this reason, otherwise 0")
+                    .map(action -> Gauge.builder(
+                                    "redtier.rediscluster.action.required",
+                                    () -> required.equals(Optional.of(action)) ? 1 : 0)
+                            .description(
+                                    "1 if the RedisCluster waits for an administrator for this reason, otherwise 0")
                             .tags(tags.and("reason", action.label()))
                             .register(registry))
                     .toList();

@@ -73,7 +73,9 @@ final class UnplannedFailovers {
                     // Without slots it is a replica that was released.
                     && (!sharded || node.getSlots() != null);
             // A primary that leaves explains one successor.
-            if (succeeds && !leaving.values().removeIf(departure -> departure.replicas().contains(node.getPod()))) {
+            if (succeeds
+                    && !leaving.values()
+                            .removeIf(departure -> departure.replicas().contains(node.getPod()))) {
                 failed++;
             }
         }
@@ -84,9 +86,13 @@ final class UnplannedFailovers {
     private Set<String> replicasOf(String primary, Map<String, NodeStatus> nodes) {
         Departure earlier = leaving.get(primary);
         Set<String> replicas = new HashSet<>(earlier == null ? Set.of() : earlier.replicas());
-        if (earlier == null || (hasRole(nodes.get(primary), NodeRole.Primary) && !isAnotherPod(known.get(primary), nodes.get(primary)))) {
+        if (earlier == null
+                || (hasRole(nodes.get(primary), NodeRole.Primary)
+                        && !isAnotherPod(known.get(primary), nodes.get(primary)))) {
             known.values().stream()
-                    .filter(node -> !isPrimary(node) && Objects.equals(node.getShard(), known.get(primary).getShard()))
+                    .filter(node -> !isPrimary(node)
+                            && Objects.equals(
+                                    node.getShard(), known.get(primary).getShard()))
                     .forEach(node -> replicas.add(node.getPod()));
         }
         return replicas;

@@ -57,9 +57,7 @@ public final class CertificateCondition {
                                     .toString())
                             .orElse("all pods present this certificate");
         }
-        return distrusting.isEmpty()
-                ? ""
-                : "; the previous CA may still be trusted by " + Listing.names(distrusting);
+        return distrusting.isEmpty() ? "" : "; the previous CA may still be trusted by " + Listing.names(distrusting);
     }
 
     private static String remedy(TlsSpec tls) {

@@ -39,10 +39,12 @@ final class UserEvents {
     Optional<String> describe(UserPlan plan, List<Result> results, Set<String> readyPods) {
         Map<String, Map<String, UserChange>> changes = changesByUserAndPod(results);
         Map<String, Integer> wanted = changes.isEmpty() ? Map.of() : definitions(plan);
-        Map<Outcome, List<String>> users = new TreeMap<>(Comparator.comparing(Outcome::verb).thenComparing(Outcome::end));
+        Map<Outcome, List<String>> users =
+                new TreeMap<>(Comparator.comparing(Outcome::verb).thenComparing(Outcome::end));
         changes.forEach((user, byPod) -> {
             outcome(applied.get(user), wanted.get(user), byPod, readyPods)
-                    .ifPresent(outcome -> users.computeIfAbsent(outcome, key -> new ArrayList<>()).add(user));
+                    .ifPresent(outcome -> users.computeIfAbsent(outcome, key -> new ArrayList<>())
+                            .add(user));
             applied.compute(user, (name, previous) -> wanted.get(name));
         });
         upToDate = results.stream()

@@ -45,18 +45,30 @@ class ResyncApprovalIT {
             RedisProcess full = servers.redis("--repl-diskless-sync-delay", "0");
             RedisProcess empty = servers.redis("--repl-diskless-sync-delay", "0");
             RedisProcess node = servers.redis("--masteruser", "redtier-replication", "--masterauth", "node");
-            Path file = Files.writeString(directory.resolve("relay.json"), config(full).toJson());
-            Relay relay = Relay.start(Map.of(RelayConfig.VARIABLE, file.toString(), "REDTIER_LISTEN_HOST", node.host()));
-            try (relay; Jedis source = full.connect(); Jedis copy = node.connect()) {
+            Path file = Files.writeString(
+                    directory.resolve("relay.json"), config(full).toJson());
+            Relay relay =
+                    Relay.start(Map.of(RelayConfig.VARIABLE, file.toString(), "REDTIER_LISTEN_HOST", node.host()));
+            try (relay;
+                    Jedis source = full.connect();
+                    Jedis copy = node.connect()) {
                 source.set("key", "value");
                 copy.replicaof(node.host(), PORT);
-                await("the copy is complete").atMost(PATIENCE).until(() -> apply(node, full).shards().get(0).lagMillis() >= 0);
+                await("the copy is complete")
+                        .atMost(PATIENCE)
+                        .until(() -> apply(node, full).shards().get(0).lagMillis() >= 0);
 
                 full.close();
                 StatusCondition request = await("the relay asks for an approval")
                         .atMost(PATIENCE)
                         .until(
-                                () -> CopyProgress.of(cluster, new SourceStatus(), apply(node, empty), List.of(), Instant.now()).condition(),
+                                () -> CopyProgress.of(
+                                                cluster,
+                                                new SourceStatus(),
+                                                apply(node, empty),
+                                                List.of(),
+                                                Instant.now())
+                                        .condition(),
                                 condition -> !condition.approvals().isEmpty());
                 assertThat(copy.get("key")).isEqualTo("value");
 

@@ -69,8 +69,10 @@ class InstanceReportCacheTest {
         InstanceReportCache first = InstanceReportCache.NOTHING.waitingFor(DOCUMENT.revision(), NOW);
         Instant later = NOW.plusSeconds(8);
 
-        assertThat(first.answered(Map.of(), true, NOW).next(DOCUMENT, NOW, VERIFY)).isEqualTo(NOW.plusSeconds(2));
-        assertThat(first.answered(Map.of(), true, later).next(DOCUMENT, later, VERIFY)).isEqualTo(later.plusSeconds(5));
+        assertThat(first.answered(Map.of(), true, NOW).next(DOCUMENT, NOW, VERIFY))
+                .isEqualTo(NOW.plusSeconds(2));
+        assertThat(first.answered(Map.of(), true, later).next(DOCUMENT, later, VERIFY))
+                .isEqualTo(later.plusSeconds(5));
     }
 
     @Test

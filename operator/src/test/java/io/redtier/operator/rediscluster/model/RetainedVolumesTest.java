@@ -94,7 +94,8 @@ class RetainedVolumesTest {
                         "kubectl delete pvc -n shop -l redtier.io/cluster=shop");
         assertThat(message)
                 .as("the remedy that keeps the data comes first")
-                .containsSubsequence("apply it with mode: Cluster", "Only if you no longer need the data", "delete pvc");
+                .containsSubsequence(
+                        "apply it with mode: Cluster", "Only if you no longer need the data", "delete pvc");
         assertThat(kept.otherMode(persistent(Specs.sharded()))).isEmpty();
         assertThat(kept(replica(0)).otherMode(persistent(Specs.standalone()))).isEmpty();
         assertThat(kept(replica(0)).otherMode(persistent(Specs.sharded()))).isPresent();

@@ -17,7 +17,12 @@ public final class StartFailures {
                   containerStatuses:
                   - {name: redis, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
                 """, Pod.class);
-        pod.getStatus().getContainerStatuses().get(0).getLastState().getTerminated().setMessage(log);
+        pod.getStatus()
+                .getContainerStatuses()
+                .get(0)
+                .getLastState()
+                .getTerminated()
+                .setMessage(log);
         return PodStartFailure.of(pod);
     }
 }

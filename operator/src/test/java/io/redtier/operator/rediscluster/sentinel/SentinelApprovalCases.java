@@ -27,7 +27,8 @@ public final class SentinelApprovalCases {
 
     public static ApprovalCase disagreeingSentinels() {
         Views views = rivals();
-        IntStream.range(0, 3).forEach(i -> views.sentinel(Views.sentinel(i, Views.watch(i, Views.ip(i == 0 ? 1 : 0), 5))));
+        IntStream.range(0, 3)
+                .forEach(i -> views.sentinel(Views.sentinel(i, Views.watch(i, Views.ip(i == 0 ? 1 : 0), 5))));
         return of(views, "Let shop-sentinel-0 watch shop-0");
     }
 
@@ -41,17 +42,21 @@ public final class SentinelApprovalCases {
 
     public static ApprovalCase secondPrimary() {
         NodeView promoted = Views.promoted(2, "later", Views.HISTORY, 1_000_000);
-        NodeView moved = new NodeView("shop-2", promoted.uid(), "10.0.0.99", NodeView.State.UP, false, "", promoted.data());
+        NodeView moved =
+                new NodeView("shop-2", promoted.uid(), "10.0.0.99", NodeView.State.UP, false, "", promoted.data());
         return of(Views.healthy().node(moved), "Replicate shop-2 from shop-0");
     }
 
     public static ApprovalCase cutOffSentinels() {
         Views views = Views.healthy().node(Views.silent(2, NodeView.State.UNREACHABLE));
-        IntStream.of(1, 2).forEach(i -> views.sentinel(new SentinelView(
-                "shop-sentinel-" + i, "s" + i, Views.sentinelIp(i), false, Optional.empty(), false, true)));
-        ClusterView view = views.view().withMachines(Map.of("shop-2", "b", "shop-sentinel-1", "b", "shop-sentinel-2", "c"));
+        IntStream.of(1, 2)
+                .forEach(i -> views.sentinel(new SentinelView(
+                        "shop-sentinel-" + i, "s" + i, Views.sentinelIp(i), false, Optional.empty(), false, true)));
+        ClusterView view =
+                views.view().withMachines(Map.of("shop-2", "b", "shop-sentinel-1", "b", "shop-sentinel-2", "c"));
         RedisCluster cluster = Specs.sentinel();
-        return ApprovalCase.ofPlan(cluster, () -> ClusterObservation.of(cluster, view, 3), "Confirm shop-0 as the primary");
+        return ApprovalCase.ofPlan(
+                cluster, () -> ClusterObservation.of(cluster, view, 3), "Confirm shop-0 as the primary");
     }
 
     public static ApprovalCase writableCopy() {

@@ -22,7 +22,10 @@ public final class ShardApprovalCases {
     public static ApprovalCase missingPrimaries() {
         ModelCluster model = formed(2, true);
         List<Shard> shards = SlotOwnership.of(model.view()).shards();
-        Stream.of(shards.get(0).primary(), shards.get(1).primary(), shards.get(0).replicas().get(0))
+        Stream.of(
+                        shards.get(0).primary(),
+                        shards.get(1).primary(),
+                        shards.get(0).replicas().get(0))
                 .forEach(node -> model.stop(node.node().ordinal()));
         return of(model, "Takeover by .*");
     }
@@ -42,7 +45,14 @@ public final class ShardApprovalCases {
         List<ShardNode> nodes = model.view().nodes().stream()
                 .map(node -> {
                     State state = states.get(node.node().ordinal());
-                    NodeView silent = new NodeView(node.pod(), uid, node.ip(), state, false, "", node.node().data());
+                    NodeView silent = new NodeView(
+                            node.pod(),
+                            uid,
+                            node.ip(),
+                            state,
+                            false,
+                            "",
+                            node.node().data());
                     return state == State.UP ? node : ShardNode.silent(silent, node.placement());
                 })
                 .toList();
@@ -55,7 +65,8 @@ public final class ShardApprovalCases {
         int[] data = lost.data.clone();
         lost.beginAnew("abcdabcd");
         System.arraycopy(data, 0, lost.data, 0, data.length);
-        model.servers.forEach(server -> server.table.values().removeIf(row -> row.slots().contains(6000)));
+        model.servers.forEach(
+                server -> server.table.values().removeIf(row -> row.slots().contains(6000)));
         model.settle();
         heal(model);
         return of(model, "AddSlots 5461-10921 to shop-1");
@@ -82,7 +93,8 @@ public final class ShardApprovalCases {
         ApprovalCase planned = of(model, "");
         return new ApprovalCase(planned.cluster(), () -> {
             ClusterState state = planned.reconcile().get().state();
-            return new ApprovalCase.Outcome(state, List.of(), state.observation().topology().dataPods() == 6);
+            return new ApprovalCase.Outcome(
+                    state, List.of(), state.observation().topology().dataPods() == 6);
         });
     }
 
@@ -92,6 +104,7 @@ public final class ShardApprovalCases {
         cluster.getSpec().setReplicas(model.spec.replicas());
         cluster.getSpec().setPersistence(Specs.persistent().getSpec().getPersistence());
         ShardsView view = model.view();
-        return ApprovalCase.ofPlan(cluster, () -> ShardedObservation.of(cluster, view, view.nodes().size(), false), step);
+        return ApprovalCase.ofPlan(
+                cluster, () -> ShardedObservation.of(cluster, view, view.nodes().size(), false), step);
     }
 }

@@ -38,9 +38,8 @@ public record ApprovalCase(RedisCluster cluster, Supplier<Outcome> reconcile) {
         return new ApprovalCase(cluster, () -> {
             ClusterObservation observed = observe.get();
             return new Outcome(
-                    state(observed),
-                    List.of(),
-                    observed.plan().steps().stream().anyMatch(one -> one.describe().matches(step)));
+                    state(observed), List.of(), observed.plan().steps().stream().anyMatch(one -> one.describe()
+                            .matches(step)));
         });
     }
 

@@ -39,7 +39,9 @@ class ApprovalStatusTest {
     void missingPodsGetTimeToStartEvenAfterALongOutage() {
         report(cluster, observe(ObservedNodes.stopped(0), State.STOPPED), -36_000);
 
-        assertThat(Serialization.asJson(restart(State.STOPPED, 0))).contains("WaitingForNodes").doesNotContain("pprov");
+        assertThat(Serialization.asJson(restart(State.STOPPED, 0)))
+                .contains("WaitingForNodes")
+                .doesNotContain("pprov");
         assertThat(Serialization.asJson(restart(State.DOWN, 59))).doesNotContain("pprov");
         assertThat(Serialization.asJson(restart(State.STOPPED, 60))).contains("redtier.io/approve=");
 
@@ -47,10 +49,13 @@ class ApprovalStatusTest {
         assertThat(restart(State.STOPPED, 70).getPendingApprovals())
                 .singleElement()
                 .extracting(PendingApproval::getReason, PendingApproval::getDiscards, PendingApproval::getSince)
-                .containsExactly("WaitingForNodes", "any data that exists only on shop-1, shop-2", "2026-01-01T00:01:00Z");
+                .containsExactly(
+                        "WaitingForNodes", "any data that exists only on shop-1, shop-2", "2026-01-01T00:01:00Z");
 
         report(cluster, ApprovalCase.state(ApprovalCase.healthy()), 80);
-        assertThat(restart(State.STOPPED, 90).getPendingApprovals()).as("the next restart").isNull();
+        assertThat(restart(State.STOPPED, 90).getPendingApprovals())
+                .as("the next restart")
+                .isNull();
     }
 
     @Test
@@ -68,14 +73,18 @@ class ApprovalStatusTest {
         rivals.cluster().getSpec().setPaused(true);
 
         assertThat(report(rivals, 1).getAcceptedApproval()).isNull();
-        assertThat(report(rivals, 2).getPendingApprovals()).extracting(PendingApproval::getId).containsExactly(id);
+        assertThat(report(rivals, 2).getPendingApprovals())
+                .extracting(PendingApproval::getId)
+                .containsExactly(id);
 
         rivals.cluster().getSpec().setPaused(false);
         assertThat(report(rivals, 3).getPendingApprovals()).isNull();
         assertThat(report(rivals, 4).getAcceptedApproval()).isEqualTo(id);
 
         rivals.cluster().getMetadata().setAnnotations(Map.of());
-        assertThat(report(rivals, 5).getAcceptedApproval()).as("it is pending again").isNull();
+        assertThat(report(rivals, 5).getAcceptedApproval())
+                .as("it is pending again")
+                .isNull();
     }
 
     @Test
@@ -84,7 +93,9 @@ class ApprovalStatusTest {
         approve(lower);
         lower.cluster().getMetadata().setGeneration(2L);
 
-        assertThat(report(ApprovalCase.ofError(lower.cluster(), Optional::empty), 1).getAcceptedApproval()).isNull();
+        assertThat(report(ApprovalCase.ofError(lower.cluster(), Optional::empty), 1)
+                        .getAcceptedApproval())
+                .isNull();
     }
 
     @Test
@@ -92,7 +103,9 @@ class ApprovalStatusTest {
         String log = new ApprovalSentence("0123456789abcdef", "repair the file").format(cluster);
         List<PendingApproval> first = script(StartFailures.afterExit(log), ObservedNodes.stopped(0), 0);
 
-        assertThat(script(Optional.empty(), ObservedNodes.stopped(0), 1)).hasSize(1).isEqualTo(first);
+        assertThat(script(Optional.empty(), ObservedNodes.stopped(0), 1))
+                .hasSize(1)
+                .isEqualTo(first);
         assertThat(script(Optional.empty(), ObservedNodes.primary(0), 2)).isNull();
     }
 
@@ -104,7 +117,8 @@ class ApprovalStatusTest {
         cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, id));
 
         for (int second : List.of(1, 600)) {
-            assertThat(script(StartFailures.afterExit(log), ObservedNodes.stopped(0), second)).isEqualTo(first);
+            assertThat(script(StartFailures.afterExit(log), ObservedNodes.stopped(0), second))
+                    .isEqualTo(first);
             assertThat(cluster.getStatus().getAcceptedApproval()).isEqualTo(id);
         }
         assertThat(script(Optional.empty(), ObservedNodes.primary(0), 601)).isNull();
@@ -125,7 +139,9 @@ class ApprovalStatusTest {
         approve(retry);
         retry.cluster().getMetadata().setGeneration(2L);
 
-        assertThat(report(ApprovalCase.ofError(retry.cluster(), Optional::empty), 1).getAcceptedApproval()).isNull();
+        assertThat(report(ApprovalCase.ofError(retry.cluster(), Optional::empty), 1)
+                        .getAcceptedApproval())
+                .isNull();
     }
 
     @Test
@@ -161,7 +177,9 @@ class ApprovalStatusTest {
 
     private List<String> offeredSlots(RedisCluster sharded, State third, int second) {
         report(sharded, ShardApprovalCases.outage(State.STOPPED, third, "uid-" + second), second);
-        return ApprovalStatus.previous(sharded).stream().map(entry -> entry.getAllows().split(" ", -1)[2]).toList();
+        return ApprovalStatus.previous(sharded).stream()
+                .map(entry -> entry.getAllows().split(" ", -1)[2])
+                .toList();
     }
 
     private List<PendingApproval> script(Optional<PodStartFailure> failure, NodeView node, int second) {

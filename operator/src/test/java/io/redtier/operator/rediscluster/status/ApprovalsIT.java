@@ -39,9 +39,13 @@ class ApprovalsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"ReplaceCopy", "RepairFiles", "StartWithIncompleteFiles"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"ReplaceCopy", "RepairFiles", "StartWithIncompleteFiles"})
     void anApprovalFromThePluginTakesEffect(ApprovalKind kind) throws IOException {
-        assertThat(plugin.approve(kind, situation(kind))).as("the step is taken").isTrue();
+        assertThat(plugin.approve(kind, situation(kind)))
+                .as("the step is taken")
+                .isTrue();
     }
 
     @Test
@@ -52,7 +56,10 @@ class ApprovalsIT {
 
         PluginApprovals.Result result = plugin.run(
                 cluster.getStatus().getPendingApprovals().get(0).getId(),
-                ApprovalCase.ofPlan(cluster, () -> ClusterObservation.of(cluster, Views.healthy().view(), 3), ""));
+                ApprovalCase.ofPlan(
+                        cluster,
+                        () -> ClusterObservation.of(cluster, Views.healthy().view(), 3),
+                        ""));
 
         assertThat(result.output()).startsWith("error: the operator has not accepted the approval");
         assertThat(result.exitCode()).isEqualTo(4);

@@ -11,6 +11,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.devcluster.apiserver.ApiServer;
 import io.redtier.devcluster.apiserver.ApiServerConfig;
+import io.redtier.operator.chart.Shell;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
@@ -18,7 +19,6 @@ import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.rollout.PodStartFailure;
 import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
 import io.redtier.operator.rediscluster.rollout.StartFailures;
-import io.redtier.operator.chart.Shell;
 import io.redtier.testredis.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,9 @@ public final class PluginApprovals implements AutoCloseable {
         Path own = Files.createTempDirectory(directory, "api");
         output = own.resolve("plugin.log");
         server = ApiServer.start(ApiServerConfig.in(own));
-        server.client().resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml"))).create();
+        server.client()
+                .resource(Files.readString(Path.of("../crds/redisclusters.redtier.io-v1.yml")))
+                .create();
         server.client().resource("""
                 apiVersion: redtier.io/v1alpha1
                 kind: RedisCluster
@@ -73,7 +75,9 @@ public final class PluginApprovals implements AutoCloseable {
     public boolean approve(ApprovalKind kind, ApprovalCase situation) throws IOException {
         assertThat(reconcile(situation).proceeds()).as("without an approval").isFalse();
         RedisClusterStatus status = stored().get().getStatus();
-        assertThat(status.getPendingApprovals()).extracting(PendingApproval::getKind).contains(kind.name());
+        assertThat(status.getPendingApprovals())
+                .extracting(PendingApproval::getKind)
+                .contains(kind.name());
         PendingApproval request = status.getPendingApprovals().stream()
                 .filter(entry -> entry.getKind().equals(kind.name()))
                 .findFirst()
@@ -107,15 +111,20 @@ public final class PluginApprovals implements AutoCloseable {
                         "--kubeconfig=" + server.kubeconfig())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        builder.environment().put("KUBECTL", Shell.tools().orElseThrow().resolve("kubectl").toString());
+        builder.environment()
+                .put("KUBECTL", Shell.tools().orElseThrow().resolve("kubectl").toString());
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         annotate("");
         Process plugin = builder.start();
         try {
             await("the plugin sets the annotation")
                     .atMost(PATIENCE)
-                    .until(() -> !plugin.isAlive() || !ClusterSpec.approved(stored().get()).isEmpty());
-            situation.cluster().getMetadata().setAnnotations(stored().get().getMetadata().getAnnotations());
+                    .until(() -> !plugin.isAlive()
+                            || !ClusterSpec.approved(stored().get()).isEmpty());
+            situation
+                    .cluster()
+                    .getMetadata()
+                    .setAnnotations(stored().get().getMetadata().getAnnotations());
             boolean proceeds = reconcile(situation).proceeds();
             await("the plugin exits").atMost(PATIENCE).until(() -> !plugin.isAlive());
             return new Result(plugin.exitValue(), Files.readString(output), proceeds);
@@ -141,7 +150,10 @@ public final class PluginApprovals implements AutoCloseable {
     }
 
     private Resource<RedisCluster> stored() {
-        return server.client().resources(RedisCluster.class).inNamespace("default").withName("shop");
+        return server.client()
+                .resources(RedisCluster.class)
+                .inNamespace("default")
+                .withName("shop");
     }
 
     @Override

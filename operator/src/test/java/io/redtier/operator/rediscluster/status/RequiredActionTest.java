@@ -27,7 +27,9 @@ class RequiredActionTest {
         RedisClusterStatus status = new RedisClusterStatus();
         status.setConditions(List.of(
                 condition("ConfigurationApplied", "False", reason),
-                rollingOut ? condition("Progressing", "True", "RollingOut") : condition("Progressing", "False", "Settled")));
+                rollingOut
+                        ? condition("Progressing", "True", "RollingOut")
+                        : condition("Progressing", "False", "Settled")));
         if (approvalKind != null) {
             PendingApproval approval = new PendingApproval();
             approval.setKind(approvalKind);
@@ -38,6 +40,10 @@ class RequiredActionTest {
     }
 
     private static Condition condition(String type, String status, String reason) {
-        return new ConditionBuilder().withType(type).withStatus(status).withReason(reason).build();
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .build();
     }
 }

@@ -40,10 +40,16 @@ public final class RolloutApprovalCases {
 
     static ApprovalCase rolledBack() {
         RedisCluster cluster = Specs.sentinel();
-        StatefulSet proven = apply("good", apply("good", null, RolloutProgress.none(), ""),
-                new RolloutProgress(Optional.empty(), Set.of("shop")), "");
-        StatefulSet failed = apply("late", apply("late", proven, RolloutProgress.none(), ""),
-                new RolloutProgress(Optional.of("shop-2 does not start"), Set.of()), "");
+        StatefulSet proven = apply(
+                "good",
+                apply("good", null, RolloutProgress.none(), ""),
+                new RolloutProgress(Optional.empty(), Set.of("shop")),
+                "");
+        StatefulSet failed = apply(
+                "late",
+                apply("late", proven, RolloutProgress.none(), ""),
+                new RolloutProgress(Optional.of("shop-2 does not start"), Set.of()),
+                "");
         return new ApprovalCase(cluster, () -> {
             String approved = ClusterSpec.approved(cluster);
             StatefulSet next = apply("late", failed, RolloutProgress.none(), approved);
@@ -52,7 +58,13 @@ public final class RolloutApprovalCases {
             return new ApprovalCase.Outcome(
                     ApprovalCase.state(ApprovalCase.healthy(), Optional.empty(), rollout),
                     List.of(),
-                    next.getSpec().getTemplate().getSpec().getContainers().get(0).getImage().equals("late"));
+                    next.getSpec()
+                            .getTemplate()
+                            .getSpec()
+                            .getContainers()
+                            .get(0)
+                            .getImage()
+                            .equals("late"));
         });
     }
 
@@ -69,18 +81,15 @@ public final class RolloutApprovalCases {
         RollingUpdate update = ApprovalCase.rollout(
                         new RollingPod("shop-0", "1", false, true, false, ApprovalCase.START, Optional.empty(), false))
                 .rollingUpdate();
-        return new ApprovalCase(
-                cluster,
-                () -> {
-                    ClusterObservation observed = ClusterObservation.of(cluster, view, 1)
-                            .with(update, MaintenanceWindow.ALWAYS, Duration.ofMinutes(10), ApprovalCase.START);
-                    VolumeReplacement.Result result = VolumeReplacement.plan(cluster, observed, update, claims);
-                    ClusterState state = ApprovalCase.state(result.observation())
-                            .with(new KubernetesFaults(result.problem(), List.of(), Optional.empty()));
-                    return new ApprovalCase.Outcome(
-                            state,
-                            List.of(),
-                            state.plan().steps().stream().anyMatch(step -> step.describe().equals("Restart shop-0")));
-                });
+        return new ApprovalCase(cluster, () -> {
+            ClusterObservation observed = ClusterObservation.of(cluster, view, 1)
+                    .with(update, MaintenanceWindow.ALWAYS, Duration.ofMinutes(10), ApprovalCase.START);
+            VolumeReplacement.Result result = VolumeReplacement.plan(cluster, observed, update, claims);
+            ClusterState state = ApprovalCase.state(result.observation())
+                    .with(new KubernetesFaults(result.problem(), List.of(), Optional.empty()));
+            return new ApprovalCase.Outcome(
+                    state, List.of(), state.plan().steps().stream().anyMatch(step -> step.describe()
+                            .equals("Restart shop-0")));
+        });
     }
 }

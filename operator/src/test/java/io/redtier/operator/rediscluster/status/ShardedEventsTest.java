@@ -39,7 +39,8 @@ class ShardedEventsTest {
                 List.of(owner("shop-0", "0-5460"), owner("shop-1", "5461-10921"), owner("shop-3", "10922-16383")));
 
         assertThat(ShardedEvents.between(FORMED, begun))
-                .contains(new NewEvent(ClusterEvent.SLOT_MIGRATION_STARTED, "moving slots 4096-5460 (1365) from shop-0 to shop-3"));
+                .contains(new NewEvent(
+                        ClusterEvent.SLOT_MIGRATION_STARTED, "moving slots 4096-5460 (1365) from shop-0 to shop-3"));
         assertThat(reasons(begun, begun)).isEmpty();
         begun.setNodes(
                 List.of(owner("shop-0", "0-8191"), owner("shop-1", "8192-16380"), owner("shop-3", "16381-16383")));

@@ -189,7 +189,9 @@ class StatusBuilderTest {
         ConditionDetail other = new ConditionDetail("PodsSpread", "on one node");
         cluster.getStatus().setDetails(List.of(new ConditionDetail("Ready", "shop-0 accepts writes"), other));
 
-        assertThat(StatusBuilder.outdated(cluster, "no leader", NOW).orElseThrow().getDetails())
+        assertThat(StatusBuilder.outdated(cluster, "no leader", NOW)
+                        .orElseThrow()
+                        .getDetails())
                 .containsExactly(other);
     }
 

@@ -77,14 +77,16 @@ class TopologyMetricsTest {
         "FleetRolloutPending, True, Queued, false,",
         "Degraded, True, WaitingForNodes, false,"
     })
-    void showsOneRequiredActionWhileItsCauseLasts(String type, String truth, String reason, boolean approval, String expected) {
+    void showsOneRequiredActionWhileItsCauseLasts(
+            String type, String truth, String reason, boolean approval, String expected) {
         RedisClusterStatus status = status(reason, null);
         status.getConditions().get(0).setType(type);
         status.getConditions().get(0).setStatus(truth);
         status.setPendingApprovals(approval ? List.of(new PendingApproval()) : List.of());
 
         metrics.update(shop, status, Set.of(), Instant.EPOCH);
-        assertThat(requiredActions()).containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+        assertThat(requiredActions())
+                .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
 
         metrics.update(shop, status("Serving", null), Set.of(), Instant.EPOCH);
         assertThat(requiredActions()).isEmpty();

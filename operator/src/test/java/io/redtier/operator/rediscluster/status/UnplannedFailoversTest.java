@@ -104,7 +104,10 @@ class UnplannedFailoversTest {
             node.setIp(node.getIp() + "0");
         });
 
-        assertThat(count(sharded(NodeRole.Primary, NodeRole.Replica), restarting, sharded(NodeRole.Replica, NodeRole.Primary)))
+        assertThat(count(
+                        sharded(NodeRole.Primary, NodeRole.Replica),
+                        restarting,
+                        sharded(NodeRole.Replica, NodeRole.Primary)))
                 .isZero();
     }
 

@@ -32,7 +32,9 @@ class UserEventsTest {
 
     @Test
     void reportsAManualChangeButNoRestart() {
-        assertThat(check(defined("shop-0", Why.UNKNOWN))).as("the operator starts").isEmpty();
+        assertThat(check(defined("shop-0", Why.UNKNOWN)))
+                .as("the operator starts")
+                .isEmpty();
         assertThat(check(defined("shop-0", Why.DIFFERENT))).contains("restored the ACL user reports on shop-0");
 
         ready = Set.of();
