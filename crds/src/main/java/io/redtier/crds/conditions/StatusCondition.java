@@ -45,4 +45,8 @@ public record StatusCondition(
     public StatusCondition withMessage(String other) {
         return new StatusCondition(type, truth, reason, other, approvals);
     }
+
+    public StatusCondition withApproval(PendingApproval approval) {
+        return new StatusCondition(type, truth, reason, message, List.of(approval));
+    }
 }

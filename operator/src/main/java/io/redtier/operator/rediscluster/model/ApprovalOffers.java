@@ -20,12 +20,8 @@ public final class ApprovalOffers {
 
     /** Returns the condition with the offer. */
     public static StatusCondition condition(StatusCondition finding, RedisCluster cluster, ApprovalRequest request) {
-        return new StatusCondition(
-                finding.type(),
-                finding.truth(),
-                finding.reason(),
-                finding.message() + sentence(cluster, request),
-                List.of(entry(finding.reason(), request)));
+        return finding.withMessage(finding.message() + sentence(cluster, request))
+                .withApproval(entry(finding.reason(), request));
     }
 
     /** Returns an error that the approval overrides. */
