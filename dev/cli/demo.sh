@@ -201,8 +201,7 @@ deploy() {
   kubectl apply -f "$manifests/00-namespace.yaml" >/dev/null
   kubectl apply -f "$manifests/rediscluster.yaml" -f "$manifests/postgres.yaml" -f "$manifests/pgbouncer.yaml" >/dev/null
   progress "RedisCluster shop is Ready" kubectl -n shop wait --for=condition=Ready rediscluster/shop --timeout="${DEMO_TIMEOUT:-120s}"
-  # The policies before the pods: one that starts without a document gets it when its kubelet refreshes the volume,
-  # which takes a minute.
+  # The policies come first, so that the pods start with their policy document.
   cat "$manifests/catalog.yaml" - "$manifests/mailer.yaml" <<<--- | sed 's/^  replicas: .*/  replicas: 0/' | kubectl apply -f - >/dev/null
   kubectl apply -f "$manifests/catalog-policies.yaml" -f "$manifests/products-policies.yaml" -f "$manifests/community-policies.yaml" \
     -f "$manifests/money-policies.yaml" -f "$manifests/rates.yaml" >/dev/null
