@@ -65,7 +65,10 @@ public final class ApiServer implements AutoCloseable {
 
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(365);
     private static final long BOOKMARK_MILLIS = 30_000;
-    private static final int TIMEOUT_MILLIS = 60_000;
+
+    /** Creating a CRD can take more than a minute on an overloaded machine. */
+    private static final int TIMEOUT_MILLIS = 180_000;
+
     private static final List<String> NAMESPACES = List.of("default", "kube-system", "kube-public", "kube-node-lease");
 
     private final TlsWebServer web;
