@@ -60,8 +60,13 @@ class SentinelListenerIT {
                                 return "OK".equals(sentinel.sentinelFailover("shop"));
                             }
                         });
-                await("its address is told").atMost(PATIENCE).untilAsserted(() -> assertThat(promoted)
-                        .containsExactly(pods.ip("shop-1")));
+                await("its address is told")
+                        .atMost(PATIENCE)
+                        .ignoreExceptionsInstanceOf(JedisException.class)
+                        .untilAsserted(() -> {
+                            repeatAbortedFailover(pods);
+                            assertThat(promoted).containsExactly(pods.ip("shop-1"));
+                        });
             }
         }
     }
@@ -91,6 +96,15 @@ class SentinelListenerIT {
                 awaitUp(pods);
                 pods.kill(REDIS);
                 await("the new one tells, too").atMost(PATIENCE).until(() -> told.get() > before);
+            }
+        }
+    }
+
+    /** A sentinel aborts a failover if the replica answers late. It rejects the request while one is in progress. */
+    private void repeatAbortedFailover(LocalPods pods) {
+        try (Jedis sentinel = connections.sentinel(pods.ip(SENTINEL), credentials)) {
+            if (sentinel.sentinelGetMasterAddrByName("shop").contains(pods.ip(REDIS))) {
+                sentinel.sentinelFailover("shop");
             }
         }
     }
