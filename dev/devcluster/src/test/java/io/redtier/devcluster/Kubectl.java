@@ -10,16 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A real kubectl, from the PATH or named by the environment variable {@code KUBECTL}. */
 final class Kubectl {
     record Result(int code, String output) {}
-
-    /** On a busy machine, kubectl logs that its discovery has timed out, and then repeats it. */
-    private static final Pattern RETRIED_DISCOVERY =
-            Pattern.compile("(?m)^E\\d{4} .* memcache\\.go:.*TLS handshake timeout.*\n");
 
     private final String program;
     private final Path kubeconfig;
@@ -70,8 +65,7 @@ final class Kubectl {
             throw new IOException("kubectl " + String.join(" ", arguments) + " did not end within 60 s; it printed: "
                     + Files.readString(out, StandardCharsets.UTF_8));
         }
-        String output = Files.readString(out, StandardCharsets.UTF_8);
-        return new Result(process.exitValue(), RETRIED_DISCOVERY.matcher(output).replaceAll(""));
+        return new Result(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));
     }
 
     /** Runs it, demands that it succeeds and returns what it printed, without blanks around. */

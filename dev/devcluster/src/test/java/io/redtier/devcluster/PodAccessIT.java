@@ -42,7 +42,7 @@ class PodAccessIT {
     private static Kubectl kubectl;
 
     @BeforeAll
-    static void redis() {
+    static void redis() throws IOException, InterruptedException {
         kubectl = Kubectl.find(CLUSTER.cluster().kubeconfig(), scratch).orElse(null);
         assumeInstalled(kubectl != null, "no kubectl on the PATH and none named by KUBECTL");
         pods = new ClusterFixture(CLUSTER.cluster(), "access");
@@ -59,6 +59,18 @@ class PodAccessIT {
                     readinessProbe: {tcpSocket: {port: 6379}}
                 """);
         pods.awaitReady("redis");
+        fillDiscoveryCache();
+    }
+
+    /** The first discovery opens many TLS connections to a cold server, and kubectl gives each handshake only 10 s. */
+    private static void fillDiscoveryCache() throws IOException, InterruptedException {
+        for (int attempt = 0; attempt < 5; attempt++) {
+            Kubectl.Result result = kubectl.run("", "api-resources", "--cached");
+            if (result.code() == 0) {
+                return;
+            }
+        }
+        kubectl.ok("api-resources", "--cached");
     }
 
     private final List<Process> running = new ArrayList<>();
