@@ -254,6 +254,11 @@ public class RedisClusterSpec {
     @Default("{}")
     private PersistenceSpec persistence;
 
+    @JsonPropertyDescription("Prefers availability to data, for caches. When writes have been impossible for some time,"
+            + " the operator approves the step that restores them with the best reachable copy, which can lose data."
+            + " Changing it restarts no pod. Default: the operator waits for a person's approval.")
+    private AutoRecoverySpec autoRecovery;
+
     @JsonPropertyDescription(
             "Redis configuration directives by name, for example tcp-keepalive: \"300\". Directives that other fields"
                     + " of this resource control are rejected. Default: none.")

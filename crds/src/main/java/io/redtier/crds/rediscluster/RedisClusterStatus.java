@@ -54,6 +54,9 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("The ID of the approval that the operator accepted last.")
     private String acceptedApproval;
 
+    @JsonPropertyDescription("The last approval that the operator granted because of spec.autoRecovery.")
+    private RecoveryStatus lastRecovery;
+
     @JsonPropertyDescription("The Redis nodes, as last observed.")
     private List<NodeStatus> nodes;
 
