@@ -32,6 +32,9 @@ public interface EventReasons {
         EventReason KEYS_EVICTED = warning(
                 "KeysEvicted",
                 "A lower `maxmemory` or fewer shards make Redis evict keys. The message estimates their number.");
+        EventReason RECOVERY_APPROVED = warning(
+                "RecoveryApproved",
+                "The operator granted an approval because of `spec.autoRecovery`. The message says which data is lost.");
         EventReason CACHE_LOST = warning(
                 "CacheLost",
                 "The operator restarted a Redis node whose keys existed nowhere else. The message gives their number.");

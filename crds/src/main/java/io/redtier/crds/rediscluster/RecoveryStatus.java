@@ -27,6 +27,10 @@ public class RecoveryStatus {
     @JsonPropertyDescription("The data that the step discarded, or may have discarded.")
     private String discards;
 
+    @JsonPropertyDescription("The recovered slots, including those of earlier approvals in the same outage. Only in"
+            + " Cluster mode.")
+    private String slots;
+
     @JsonPropertyDescription(
             "When the recovered primary or slots accepted writes again, in RFC 3339 format. Absent until then.")
     private String completionTime;

@@ -32,13 +32,16 @@ final class PlanStep {
     private final StatusReport report;
     private final FormerPrimaries formerPrimaries;
     private final EventRecorder events;
+    private final RecoveryStep recovery;
 
     PlanStep(
             PlanExecution execution,
             DiscardReport discards,
             StatusReport report,
             FormerPrimaries formerPrimaries,
-            EventRecorder events) {
+            EventRecorder events,
+            RecoveryStep recovery) {
+        this.recovery = recovery;
         this.events = events;
         this.formerPrimaries = formerPrimaries;
         this.execution = execution;
@@ -73,6 +76,14 @@ final class PlanStep {
                             pass.observed.credentials())
                     .ifPresent(pass::repeatWithin);
         }
+    }
+
+    void grantRecovery(Reconciliation pass) {
+        recovery.grant(pass);
+    }
+
+    void reportRecovery(Reconciliation pass) {
+        recovery.report(pass);
     }
 
     void execute(Reconciliation pass) {

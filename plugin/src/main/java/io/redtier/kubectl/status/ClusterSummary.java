@@ -7,6 +7,7 @@ import io.redtier.crds.conditions.Reason.Actor;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RecoveryStatus;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param source null unless the RedisCluster follows a source, or is promoted and still names it
  * @param plan what the operator does next
  * @param waiting what it waits for
+ * @param lastRecovery the last approval that the operator granted itself
  * @param outdated why the other values may no longer be true; null while an operator keeps them current
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -38,6 +40,7 @@ public record ClusterSummary(
         SourceSummary source,
         List<Planned> plan,
         List<Waiting> waiting,
+        RecoveryStatus lastRecovery,
         String outdated) {
 
     /**
@@ -79,17 +82,18 @@ public record ClusterSummary(
                         .map(step -> new Planned(step.getStep(), step.getReason()))
                         .toList(),
                 status.getConditions() == null ? List.of(unseen()) : Waiting.of(status),
+                status.getLastRecovery(),
                 null);
     }
 
     /** Returns the last reported values, without the claim that the RedisCluster is ready. */
     public ClusterSummary asOutdated(String why) {
-        return new ClusterSummary(namespace, name, mode, null, false, version, shards, source, plan, waiting, why);
+        return new ClusterSummary(namespace, name, mode, null, false, version, shards, source, plan, waiting, lastRecovery, why);
     }
 
     ClusterSummary withWarnings(List<Waiting> warnings) {
         List<Waiting> all = Stream.concat(waiting.stream(), warnings.stream()).toList();
-        return new ClusterSummary(namespace, name, mode, phase, ready, version, shards, source, plan, all, outdated);
+        return new ClusterSummary(namespace, name, mode, phase, ready, version, shards, source, plan, all, lastRecovery, outdated);
     }
 
     /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */

@@ -1,5 +1,6 @@
 package io.redtier.kubectl.status;
 
+import io.redtier.crds.rediscluster.RecoveryStatus;
 import io.redtier.kubectl.status.ClusterSummary.Node;
 import io.redtier.kubectl.status.ClusterSummary.Shard;
 import io.redtier.kubectl.text.SafeText;
@@ -36,6 +37,9 @@ public final class StatusTree {
         if (cluster.source() != null) {
             branches.add(Tree.leaf(line(cluster.source())));
         }
+        if (cluster.lastRecovery() != null) {
+            branches.add(Tree.leaf(line(cluster.lastRecovery())));
+        }
         if (!cluster.plan().isEmpty()) {
             branches.add(new Tree(
                     style.strong("next"),
@@ -69,6 +73,15 @@ public final class StatusTree {
                         cluster.ready() ? null : cluster.isOnCourse() ? "read-only" : style.bad("not accepting writes"))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("  "));
+    }
+
+    private static String line(RecoveryStatus recovery) {
+        return SafeText.of("automatic recovery"
+                + (recovery.getSlots() == null ? "" : " of slots " + recovery.getSlots())
+                + (recovery.getCompletionTime() == null
+                        ? " started at " + recovery.getTime()
+                        : " completed at " + recovery.getCompletionTime())
+                + ", giving up " + recovery.getDiscards());
     }
 
     private String line(SourceSummary source) {

@@ -37,6 +37,20 @@ class StatusTreeTest {
     }
 
     @Test
+    void showsTheLastAutomaticRecovery() throws IOException {
+        String cluster = """
+            metadata: {namespace: shop, name: shop}
+            status:
+              lastRecovery: {time: "2026-01-01T06:00:00Z", discards: the data on shop-2, %s}
+            """;
+
+        assertThat(draw(cluster.formatted("slots: 0-99")))
+                .contains("automatic recovery of slots 0-99 started at 2026-01-01T06:00:00Z");
+        assertThat(draw(cluster.formatted("completionTime: '2026-01-01T06:00:03Z'")))
+                .contains("automatic recovery completed at 2026-01-01T06:00:03Z, giving up the data on shop-2");
+    }
+
+    @Test
     void shardsThePlanAndWhatWaitsForWhomAreBranches() throws IOException {
         assertThat(draw("""
             metadata: {namespace: shop, name: big}

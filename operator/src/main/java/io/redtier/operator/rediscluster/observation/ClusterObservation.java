@@ -190,7 +190,7 @@ public record ClusterObservation(
         return with(plan.steps(), later, Optional.of(approval));
     }
 
-    ClusterObservation with(Plan newPlan) {
+    public ClusterObservation with(Plan newPlan) {
         return new ClusterObservation(nodes, newPlan, health, topology, sentinels, later, approvalNeeded, copy);
     }
 

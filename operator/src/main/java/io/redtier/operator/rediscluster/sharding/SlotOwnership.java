@@ -250,7 +250,7 @@ public final class SlotOwnership {
                 .without(owned.getOrDefault(primaryId, Slots.NONE));
     }
 
-    Stream<ShardNode> up() {
+    public Stream<ShardNode> up() {
         return up.stream();
     }
 

@@ -44,7 +44,7 @@ public final class ClusterConditions {
     }
 
     /** Whether the cluster has never been complete yet. A cluster that has been is ready again as soon as it serves. */
-    static boolean isForming(RedisClusterStatus before) {
+    public static boolean isForming(RedisClusterStatus before) {
         return Ready.TYPE
                 .findIn(before.getConditions())
                 .map(Ready.FORMING::matches)

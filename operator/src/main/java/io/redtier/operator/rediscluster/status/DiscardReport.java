@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RecoveryStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.discard.Discard;
@@ -45,6 +46,7 @@ public class DiscardReport {
                 cluster.getMetadata().getUid(),
                 (uid, before) -> (before == null ? Histories.ofUnobserved(reportedPrimaries(cluster, nodes)) : before)
                         .after(nodes, clock.instant()));
+        recoveries(cluster).increment(0);
         discards(cluster).increment(now.discards().size());
         writes(cluster).increment((double)
                 now.discards().stream().mapToLong(Discard::changes).sum());
@@ -70,6 +72,16 @@ public class DiscardReport {
                 cluster.getMetadata().getUid(), (uid, before) -> before == null ? null : before.afterApproval());
     }
 
+    /** Reports an approval that the operator has granted itself. */
+    public void recordRecovery(RedisCluster cluster, RecoveryStatus recovery) {
+        recoveries(cluster).increment();
+        recorder.transition(
+                cluster,
+                ClusterEvent.RECOVERY_APPROVED,
+                "writes are impossible (" + recovery.getReason() + ") and spec.autoRecovery is set, so the operator"
+                        + " approved the request to " + recovery.getAllows());
+    }
+
     /** A pod that is replaced or stopped proves nothing, because a crash of its Kubernetes node has the same result. */
     private static boolean isShuttingDown(NodeStatus reported, NodeView now) {
         return now.pod().equals(reported.getPod())
@@ -91,6 +103,7 @@ public class DiscardReport {
     public void removeMetrics(RedisCluster cluster) {
         registry.remove(discards(cluster));
         registry.remove(writes(cluster));
+        registry.remove(recoveries(cluster));
     }
 
     private Counter discards(RedisCluster cluster) {
@@ -101,6 +114,10 @@ public class DiscardReport {
     private Counter writes(RedisCluster cluster) {
         return counter(
                 cluster, "redtier.rediscluster.discarded.writes", "Discarded writes, as far as they were counted");
+    }
+
+    private Counter recoveries(RedisCluster cluster) {
+        return counter(cluster, "redtier.rediscluster.auto.recoveries", "Approvals granted by spec.autoRecovery");
     }
 
     private Counter counter(RedisCluster cluster, String name, String description) {

@@ -117,6 +117,7 @@ final class StatusBuilder {
         status.setLastFailoverRequest(
                 SwitchoverRequests.fulfilled(cluster, found, now).orElse(null));
         new ApprovalStatus(cluster, found, conditions).fill(status, now);
+        status.setLastRecovery(before.getLastRecovery());
         status.setSelector(selector(cluster));
         status.setEndpoints(endpoints(cluster));
         status.setBinding(binding(cluster));

@@ -87,6 +87,12 @@ public class StatusReport {
         cluster.setStatus(status);
     }
 
+    /** Writes a status that must be durable before a step runs, and returns whether the write succeeded. */
+    public boolean store(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
+        write(cluster, status, context);
+        return status.equals(cluster.getStatus());
+    }
+
     private static void write(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
         try {
             context.resourceOperations().serverSideApplyPrimaryStatus(withStatusOnly(cluster, status));
