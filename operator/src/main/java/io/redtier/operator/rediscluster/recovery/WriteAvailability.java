@@ -33,7 +33,7 @@ final class WriteAvailability {
                 .ownership()
                 .map(ownership ->
                         withoutPrimary(ownership, hidden, ClusterSpec.shards(cluster).nodeTimeoutMillis()))
-                .orElseGet(() -> hasWritablePrimary(seen) || !hidden.isEmpty() || hasLinkToHiddenPrimary(seen.nodes())
+                .orElseGet(() -> hasUnfencedPrimary(seen) || !hidden.isEmpty() || hasLinkToHiddenPrimary(seen.nodes())
                         ? Slots.NONE
                         : Slots.ALL);
     }
@@ -41,7 +41,7 @@ final class WriteAvailability {
     /** Returns the slots that clients can use. */
     static Slots served(ClusterState state) {
         if (state.observation().topology().ownership().isEmpty()) {
-            return state.serves() && hasWritablePrimary(state.observation()) ? Slots.ALL : Slots.NONE;
+            return state.serves() && state.primary().filter(WriteRejection::lacksReplicas).isEmpty() ? Slots.ALL : Slots.NONE;
         }
         return state.servingShards().stream()
                 .filter(shard -> shard.primary().vitals().stateOk())
@@ -49,10 +49,11 @@ final class WriteAvailability {
                 .reduce(Slots.NONE, Slots::and);
     }
 
-    private static boolean hasWritablePrimary(ClusterObservation seen) {
+    /** No approval helps a primary that rejects writes for another reason than the fence. */
+    private static boolean hasUnfencedPrimary(ClusterObservation seen) {
         return seen.plan()
                 .primary()
-                .filter(node -> node.isPrimary() && !WriteRejection.lacksReplicas(node))
+                .filter(node -> node.isPrimary() && !(seen.sentinels().unconfirmed() && WriteRejection.lacksReplicas(node)))
                 .isPresent();
     }
 
