@@ -78,6 +78,6 @@ public record ApprovalRequest(
 
     /** Why it is done then. */
     public String reason() {
-        return "an administrator approved the request to " + what;
+        return "the approved request is to " + what;
     }
 }

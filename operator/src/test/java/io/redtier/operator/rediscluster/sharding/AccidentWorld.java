@@ -266,7 +266,7 @@ final class AccidentWorld {
     }
 
     private void execute(Step step, ModelSteps executor) {
-        Optional<ApprovalRequest> used = approved.filter(one -> step.reason().startsWith("an administrator approved"));
+        Optional<ApprovalRequest> used = approved.filter(one -> step.reason().startsWith("the approved request"));
         used.map(one -> ledger.waiver(one.what())).ifPresent(waiver -> {
             ledger.waive(model, waiver);
             if (!(step instanceof Erase)) {
