@@ -176,7 +176,7 @@ public interface PolicyConditions {
 
     interface CachesNotEmptied {
         ConditionType TYPE = badIfTrue(
-                "CachesNotEmptied", "Present while the purge requested with `redtier.io/empty` cannot be performed.");
+                "CachesNotEmptied", "Present while the purge requested with `redtier.io/empty`, or the purge after an automatic recovery, cannot be performed.");
         Reason NOT_ACCEPTED =
                 TYPE.problem("NotAccepted", "No cache of the policy is active; see the condition `Accepted`.");
         Reason UNKNOWN_CACHE =
@@ -187,5 +187,8 @@ public interface PolicyConditions {
         Reason TAGS_NOT_ENABLED =
                 TYPE.problem("TagsNotEnabled", "The annotation names tags, but no cache of the policy enables tags.");
         Reason CLUSTER_NOT_READY = TYPE.problem("ClusterNotReady", "The Redis that stores the cache is unavailable.");
+        Reason RECOVERY_PURGE_FAILED = TYPE.problem(
+                "RecoveryPurgeFailed",
+                "The [purge after an automatic recovery](policies.md#after-an-automatic-recovery) failed, so caches can serve outdated values. The operator retries.");
     }
 }
