@@ -26,7 +26,7 @@ import java.util.Set;
 final class RedisServers {
 
     private static final Server SUITABLE =
-            new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of(), false);
+            new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of(), false, false);
 
     private final Map<ClusterId, ClusterFacts> declared = new HashMap<>();
     private final OtherObjects others;
@@ -94,6 +94,7 @@ final class RedisServers {
                         true,
                         known.sharded(),
                         List.of(),
+                        false,
                         false);
     }
 

@@ -86,6 +86,7 @@ class ManifestCheckTest {
 
         assertThat(report.findings()).filteredOn(Finding::isError).isEmpty();
         assertThat(report.findings()).map(Finding::reason).doesNotContain("Recommendation");
+        assertThat(report.findings()).map(Finding::text).noneMatch(text -> text.contains("autoRecovery"));
         assertThat(report.documents()).hasSizeGreaterThan(1);
     }
 

@@ -11,6 +11,7 @@ import io.redtier.crds.externalredis.ExternalRedisSpec;
 import io.redtier.crds.externalredis.ExternalRedisStatus;
 import io.redtier.crds.rediscluster.AccessSpec;
 import io.redtier.crds.rediscluster.AllowedNamespaces;
+import io.redtier.crds.rediscluster.AutoRecoverySpec;
 import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -80,6 +81,7 @@ public record ClusterFacts(
      * @param sharded whether it is a proxy that requires the keys of a script to be in one hash slot
      * @param missingCommands the optional commands that it does not have
      * @param evictCachedValues whether the operator evicts cached values; null if a RedisCluster leaves that unset
+     * @param autoRecovery whether the operator may give up data to restore writes
      */
     public record Server(
             int replicas,
@@ -88,7 +90,8 @@ public record ClusterFacts(
             boolean observed,
             boolean sharded,
             List<String> missingCommands,
-            Boolean evictCachedValues) {}
+            Boolean evictCachedValues,
+            boolean autoRecovery) {}
 
     /**
      * The ExternalRedis that a RedisCluster copies.
@@ -115,7 +118,8 @@ public record ClusterFacts(
                         true,
                         false,
                         List.of(),
-                        spec.getMemory() == null ? null : spec.getMemory().getEvictCachedValues()),
+                        spec.getMemory() == null ? null : spec.getMemory().getEvictCachedValues(),
+                        AutoRecoverySpec.isEnabledIn(spec)),
                 overBudget(cluster),
                 source(cluster));
     }
@@ -172,6 +176,7 @@ public record ClusterFacts(
                         found.getServer() != null,
                         properties.sharded(),
                         properties.missingCommands(),
+                        false,
                         false),
                 Set.of(),
                 null);

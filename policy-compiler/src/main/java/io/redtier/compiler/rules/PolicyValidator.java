@@ -225,6 +225,7 @@ final class PolicyValidator {
 
     private static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>(ServerRequirements.warnings(policy, inputs));
+        warnings.addAll(RecoveryRisks.warnings(policy, inputs));
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());
             if (use.purpose() == Purpose.LIMIT
