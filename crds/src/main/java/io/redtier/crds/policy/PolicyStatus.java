@@ -68,6 +68,9 @@ public class PolicyStatus {
     @JsonPropertyDescription("The last cache purge requested with the annotation redtier.io/empty on a CachePolicy.")
     private EmptiedStatus emptied;
 
+    @JsonPropertyDescription("The purge of a CachePolicy's caches after the last automatic recovery of each RedisCluster.")
+    private List<RecoveryPurgeStatus> recoveryPurges;
+
     @JsonPropertyDescription(
             "The usage of one subject, while the annotation redtier.io/quota on a RateLimitPolicy requests it.")
     private SubjectUsageStatus subjectUsage;
@@ -80,7 +83,7 @@ public class PolicyStatus {
                     + "sidecar that the workload's pods request), ResponsesNotCached (sidecars do not cache responses to "
                     + "requests with cookies, and the policy does not specify whether they should), ValuesNotCached "
                     + "(applications report values or keys that they cannot cache), Suspended (spec.suspend is true) and "
-                    + "CachesNotEmptied (the purge requested with the annotation redtier.io/empty cannot be performed). "
+                    + "CachesNotEmptied (a requested or automatic purge cannot be performed). "
                     + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
 

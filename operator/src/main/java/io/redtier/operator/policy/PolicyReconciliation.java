@@ -2,6 +2,7 @@ package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.PolicyKind;
@@ -12,6 +13,7 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.publish.CachePurge;
+import io.redtier.operator.policy.publish.RecoveryPurge;
 import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.usage.PolicyUsage;
@@ -33,6 +35,7 @@ public class PolicyReconciliation {
     private final PolicyPublication publication;
     private final PolicyReporter reporter;
     private final CachePurge emptying;
+    private final RecoveryPurge recoveryPurge;
     private final RedisQueries queries;
     private final SuspendedCaches suspended;
     private final PolicyUsage usage;
@@ -51,6 +54,7 @@ public class PolicyReconciliation {
         this.publication = publication;
         this.reporter = reporter;
         this.emptying = emptying;
+        this.recoveryPurge = new RecoveryPurge(watch, emptying, clock);
         this.queries = queries;
         this.suspended = suspended;
         this.usage = usage;
@@ -88,13 +92,16 @@ public class PolicyReconciliation {
         List<PublishResult> targets = publication.targets(policy, publishResults);
         PolicyStatus status = publication.status(policy, targets, before, clock.instant());
         CachePurge.Outcome emptied = emptying.emptyIfRequested(policy, targets, before);
-        show(emptied, policy, before, status);
+        RecoveryPurge.Outcome recovered = recoveryPurge.run(policy, targets, before);
+        recovered.purged().forEach((cluster, caches) ->
+                reporter.purged(object, caches, "after the automatic recovery of " + cluster.described()));
+        show(emptied, recovered, policy, before, status);
         Optional<Duration> again = Stream.concat(
-                        Stream.of(emptied.again(), publication.crdCheck(policy)),
+                        Stream.of(emptied.again(), recovered.again(), publication.crdCheck(policy)),
                         publishResults.stream().map(result -> result.recheck().after()))
                 .flatMap(Optional::stream)
                 .min(Duration::compareTo);
-        if (!emptied.isNew() && isAboutToBeEnforced(targets, before, status)) {
+        if (!emptied.isNew() && recovered.purged().isEmpty() && isAboutToBeEnforced(targets, before, status)) {
             return new Outcome(Optional.empty(), again);
         }
         if (!suspended.settle(policy, targets, before, status)) {
@@ -111,16 +118,18 @@ public class PolicyReconciliation {
         reporter.changed(
                 object, policy.id(), warnings, before == null ? null : before.getConditions(), status.getConditions());
         if (emptied.isNew()) {
-            reporter.emptied(object, emptied.emptied());
+            reporter.purged(object, emptied.emptied().getCaches(),
+                    "as requested by " + PurgeRequest.ANNOTATION + "=" + emptied.emptied().getRequest());
         }
         return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), next);
     }
 
-    private void show(CachePurge.Outcome emptied, Policy policy, PolicyStatus before, PolicyStatus status) {
+    private void show(CachePurge.Outcome emptied, RecoveryPurge.Outcome recovered, Policy policy, PolicyStatus before, PolicyStatus status) {
         status.setEmptied(emptied.emptied());
+        status.setRecoveryPurges(recovered.records());
         status.setUsage(usage.status(policy, before));
         List<StatusCondition> more = Stream.of(
-                        emptied.trouble(), SuspendedCaches.resuming(policy, before, status), usage.condition(policy))
+                        emptied.trouble().or(recovered::trouble), SuspendedCaches.resuming(policy, before, status), usage.condition(policy))
                 .flatMap(Optional::stream)
                 .toList();
         status.setConditions(joined(

@@ -105,6 +105,18 @@ class SimultaneousRequestsMockTest extends CommandFixture {
     }
 
     @Test
+    void aFailedAutomaticPurgeDoesNotFailARequestedOne() {
+        CompletableFuture<Result> purge = purge("prices", "1m");
+        String request = awaitRequestOtherThan("");
+
+        reportTrouble("RecoveryPurgeFailed");
+        Awaitility.await().during(Duration.ofSeconds(2)).until(() -> !purge.isDone());
+        answer(request);
+
+        assertThat(purge.join().exitCode()).isEqualTo(ExitCode.OK);
+    }
+
+    @Test
     void anAnsweredRequestFromAManifestCostsAWarningButNotTheTimeout() {
         String applied = "{\"metadata\": {\"annotations\": {\"redtier.io/empty\": \"prices/1\"}}}";
         answer("prices/1");

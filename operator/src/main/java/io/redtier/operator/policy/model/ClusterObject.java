@@ -6,11 +6,16 @@ import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
+import io.redtier.crds.rediscluster.RecoveryStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.externalredis.OwnUserNames;
 import io.redtier.runtime.document.Workload;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +62,24 @@ public record ClusterObject(HasMetadata object) {
         }
         RedisCluster cluster = (RedisCluster) object;
         return cluster.getStatus() == null ? null : cluster.getStatus().getUsage();
+    }
+
+    /** Returns when the last automatic recovery completed; empty if there was none, or if it is in progress. */
+    public Optional<Instant> recoveredAt() {
+        return object instanceof RedisCluster cluster
+                ? Optional.ofNullable(cluster.getStatus())
+                        .map(RedisClusterStatus::getLastRecovery)
+                        .map(RecoveryStatus::getCompletionTime)
+                        .flatMap(ClusterObject::time)
+                : Optional.empty();
+    }
+
+    private static Optional<Instant> time(String text) {
+        try {
+            return Optional.of(Instant.parse(text));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** What the user of a workload is called there. */

@@ -32,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -168,14 +169,18 @@ public class CachePurge {
     /** {@return the caches of a policy that some workload has now, by name} */
     static Map<String, CacheEntry> inForce(Policy policy, Collection<PublishResult> targets) {
         Map<String, CacheEntry> caches = new TreeMap<>();
-        targets.stream()
+        byWorkload(policy, targets).forEach(caches::putAll);
+        return caches;
+    }
+
+    /** Returns the caches in effect for each workload. They differ while a workload keeps an earlier version of the policy. */
+    static Stream<Map<String, CacheEntry>> byWorkload(Policy policy, Collection<PublishResult> targets) {
+        return targets.stream()
                 .filter(target -> Optional.ofNullable(target.decisions().get(policy.id()))
                         .filter(decision -> decision.inForce() != InForce.NOTHING)
                         .isPresent())
                 .flatMap(target -> target.document().stream())
-                .forEach(document ->
-                        caches.putAll(PolicyPart.of(policy.id(), document).caches()));
-        return caches;
+                .map(document -> PolicyPart.of(policy.id(), document).caches());
     }
 
     /** {@return why some are not empty, by cache} */

@@ -11,6 +11,7 @@ import io.redtier.compiler.rules.Resolution;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.model.PolicySettings;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.redis.RedisDocuments;
@@ -166,6 +167,9 @@ final class DocumentWriter {
             PublishedState state,
             ClusterEndpoints.Known known,
             Map<ClusterId, String> problems) {
+        for (ClusterId id : known.endpoints().keySet()) {
+            watch.cluster(id).flatMap(ClusterObject::recoveredAt).ifPresent(at -> state.documents().recovered(id, at));
+        }
         List<Published> candidates = new ArrayList<>(
                 state.documents().refresh(known.endpoints(), problems).values());
         state.published().ifPresent(candidates::add);

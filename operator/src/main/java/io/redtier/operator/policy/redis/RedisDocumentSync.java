@@ -33,6 +33,7 @@ public final class RedisDocumentSync {
     private final Clock clock;
     private final Duration verifyEvery;
     private final Map<ClusterId, Verified> verified = new HashMap<>();
+    private final Map<ClusterId, Instant> recoveries = new HashMap<>();
 
     /** The user that was defined on each node. */
     private final Map<ClusterId, Map<String, AclUser>> allowed = new HashMap<>();
@@ -60,6 +61,7 @@ public final class RedisDocumentSync {
             Map<ClusterId, ClusterEndpoint> endpoints, Map<ClusterId, String> problems) {
         Map<ClusterId, Published> found = new TreeMap<>();
         verified.keySet().retainAll(endpoints.keySet());
+        recoveries.keySet().retainAll(endpoints.keySet());
         endpoints.forEach((cluster, endpoint) -> {
             Verified last = verified.get(cluster);
             boolean due = last == null
@@ -159,6 +161,13 @@ public final class RedisDocumentSync {
     /** Forgets what is known of some clusters: a primary that comes back may have come back empty. */
     public void invalidate(Set<ClusterId> clusters) {
         verified.keySet().removeAll(clusters);
+    }
+
+    /** Notes the last automatic recovery of a cluster. After a new one, the same address may have an older document. */
+    public void recovered(ClusterId cluster, Instant at) {
+        if (!at.equals(recoveries.put(cluster, at))) {
+            verified.remove(cluster);
+        }
     }
 
     /** Removes the document from a primary, and says whether that was done. */

@@ -220,9 +220,14 @@ public class RedisDocuments {
     public void startGeneration(ClusterEndpoint endpoint, String keyPrefix, String cache, Duration ttl) {
         List<String> keys =
                 List.of(KeySchema.generationKey(keyPrefix, cache), KeySchema.generationCopyKey(keyPrefix, cache));
-        String life = Long.toString(ttl.multipliedBy(2).plus(LONGEST_LOAD).toMillis());
+        String life = Long.toString(longestLife(ttl).toMillis());
         List<String> arguments = List.of(life, KeySchema.nearChannel(keyPrefix), cache + "!", "");
         connections.at(endpoint, keys, redis -> redis.eval(START_GENERATION, keys, arguments));
+    }
+
+    /** Returns a time after which all current values of a cache with this TTL have expired. */
+    public static Duration longestLife(Duration ttl) {
+        return ttl.multipliedBy(2).plus(LONGEST_LOAD);
     }
 
     /** Returns what a subject has used of a limit, and then deletes the usage if {@code reset} is true. */

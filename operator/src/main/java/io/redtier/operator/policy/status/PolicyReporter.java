@@ -3,7 +3,6 @@ package io.redtier.operator.policy.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.redtier.compiler.requests.PurgeRequest;
 import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.routes.RateLimitService;
@@ -23,7 +22,6 @@ import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition.Truth;
-import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.Conditions;
@@ -234,13 +232,9 @@ public class PolicyReporter {
                 .toList();
     }
 
-    /** A person asked for it. */
-    public void emptied(HasMetadata policy, EmptiedStatus emptied) {
-        events.record(
-                policy,
-                PolicyEvent.CACHES_EMPTIED,
-                "purged " + Listing.names(emptied.getCaches()) + ", as requested by " + PurgeRequest.ANNOTATION + "="
-                        + emptied.getRequest());
+    /** Records a purge and its cause. */
+    public void purged(HasMetadata policy, List<String> caches, String cause) {
+        events.record(policy, PolicyEvent.CACHES_EMPTIED, "purged " + Listing.names(caches) + ", " + cause);
     }
 
     /** Records a reset. The subject is named only if the policy allows subjects in its status. */

@@ -2,7 +2,6 @@ package io.redtier.operator.policy.watch;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
 import io.redtier.compiler.rules.KeyPrefixOwnership;
@@ -19,6 +18,7 @@ import io.redtier.operator.policy.model.PublishedObjects;
 import io.redtier.runtime.document.Workload;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,9 +55,9 @@ final class AffectedPolicies {
     }
 
     /** Of all that one tells, what matters here; its memory use, for one, changes all the time. */
-    private static Map.Entry<ClusterFacts, ClusterConnection> asSeen(HasMetadata object) {
+    private static List<Object> asSeen(HasMetadata object) {
         ClusterObject cluster = new ClusterObject(object);
-        return Map.entry(cluster.facts(), cluster.connection());
+        return List.of(cluster.facts(), cluster.connection(), cluster.recoveredAt());
     }
 
     /**

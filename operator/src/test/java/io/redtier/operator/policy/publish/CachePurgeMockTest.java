@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.EmptiedStatus;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.LocalApp;
 import io.redtier.operator.policy.PolicyWorld;
 import io.redtier.operator.policy.PolicyWorldExtension;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.ClusterEntry;
-import io.redtier.runtime.document.PolicyDocument;
-import io.redtier.runtime.document.Workload;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,7 +47,7 @@ class CachePurgeMockTest {
                         "{name: redis}",
                         "emptied:",
                         "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}, tags: {}}, prices: {ttl: 1h}}");
-        try (Redtier app = app(world.published(NAMESPACE))) {
+        try (Redtier app = LocalApp.start(world, world.published(NAMESPACE), binding)) {
             Cache<Integer> products = app.cache("products", Integer.class);
             Cache<Integer> prices = app.cache("prices", Integer.class);
             assertThat(List.of(read(products), read(prices), read(products), read(prices)))
@@ -93,29 +89,6 @@ class CachePurgeMockTest {
                     () -> assertThat(tagged.get("1", key -> 1).value()).isEqualTo(1));
             assertThat(tagged.get("2", key -> 2).value()).isEqualTo(-2);
         }
-    }
-
-    /** One with a near cache, which reaches Redis without the names that a Kubernetes cluster has. */
-    private Redtier app(PolicyDocument document) throws IOException {
-        ClusterEntry redis = document.clusters().values().iterator().next();
-        Files.writeString(binding.resolve(redis.bindingPath() + "password"), PolicyWorld.PASSWORD);
-        return Redtier.builder()
-                .document(PolicyDocument.of(
-                        new Workload(NAMESPACE, "Deployment", "app"),
-                        Map.of(
-                                document.clusters().keySet().iterator().next(),
-                                new ClusterEntry(
-                                        ClusterEntry.Mode.Standalone,
-                                        List.of(world.redis().host() + ":6379"),
-                                        null,
-                                        false,
-                                        redis.bindingPath())),
-                        document.caches(),
-                        Map.of(),
-                        Map.of()))
-                .bindingDirectory(binding)
-                .commandTimeout(Duration.ofSeconds(10))
-                .build();
     }
 
     private int read(Cache<Integer> cache) {
