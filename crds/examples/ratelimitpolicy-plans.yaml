@@ -1,5 +1,5 @@
 # An API with a free and a paid plan: a monthly quota, a limit on parallel requests, and a budget of tokens.
-# Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library.
+# Needs: namespace shop, RedisCluster ledger (rediscluster-persistent.yaml), Deployment storefront with the library.
 apiVersion: redtier.io/v1
 kind: RateLimitPolicy
 metadata:
@@ -7,7 +7,7 @@ metadata:
   namespace: shop
 spec:
   clusterRef:
-    name: cache
+    name: ledger
   targetRefs:
   - kind: Deployment
     name: storefront

@@ -11,6 +11,7 @@ spec:
   version: "8.8"
   shards: 3 # can be changed at any time; slots and their keys are migrated online
   replicas: 1
+  autoRecovery: {enabled: true} # prefers a cold cache to an outage; remove it for data that cannot be reloaded
   cluster:
     nodeTimeout: 5s
     requireFullCoverage: false

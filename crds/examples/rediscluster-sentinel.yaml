@@ -11,6 +11,7 @@ spec:
   mode: Sentinel
   version: "8.8"
   replicas: 2
+  autoRecovery: {enabled: true} # prefers a cold cache to an outage; remove it for data that cannot be reloaded
   sentinel:
     replicas: 3
     quorum: 2

@@ -10,6 +10,7 @@ spec:
   mode: Sentinel
   version: "8.8"
   replicas: 2
+  autoRecovery: {enabled: true} # prefers a cold cache to an outage; remove it for data that cannot be reloaded
   memory:
     maxMemory: 4Gi
   access:

@@ -8,5 +8,6 @@ metadata:
 spec:
   mode: Standalone
   version: "8.8"
+  autoRecovery: {enabled: true} # prefers a cold cache to an outage; remove it for data that cannot be reloaded
   memory:
     maxMemory: 256Mi
