@@ -1,5 +1,8 @@
 package io.redtier.operator.rediscluster.sentinel;
 
+import static io.redtier.operator.rediscluster.sentinel.CopyRanking.holdsClearlyMore;
+import static io.redtier.operator.rediscluster.sentinel.CopyRanking.wentOnAfter;
+
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.ApprovalKind;
@@ -25,9 +28,6 @@ import java.util.stream.Collectors;
  * clearly more or has been promoted: it may have become the primary while the operator did not look.
  */
 final class PrimaryChoice {
-
-    /** A difference in keys that says nothing, however few keys there are in all. */
-    private static final long FEW_KEYS = 10;
 
     private final ClusterView view;
     private final TopologySpec spec;
@@ -226,7 +226,7 @@ final class PrimaryChoice {
         // Who loads or ends will show what it holds, or be gone, in a moment.
         boolean isFinal = unseen.stream().noneMatch(node -> node.isUp() || node.state() == NodeView.State.LOADING);
         List<ApprovalRequest> approvals = new ArrayList<>();
-        for (NodeView node : isFinal ? candidates : List.<NodeView>of()) {
+        for (NodeView node : isFinal ? new CopyRanking(view).bestFirst(candidates) : List.<NodeView>of()) {
             String others = concerned.stream()
                     .filter(other -> other != node)
                     .map(NodeView::pod)
@@ -258,28 +258,6 @@ final class PrimaryChoice {
     private static boolean differ(List<NodeView> nodes) {
         List<NodeView> holders = nodes.stream().filter(node -> !node.isBlank()).toList();
         return holders.stream().anyMatch(node -> holders.stream().anyMatch(other -> holdsClearlyMore(node, other)));
-    }
-
-    /**
-     * Whether another history holds over a tenth more keys, and more than {@link #FEW_KEYS}. Nodes that stopped seconds
-     * apart differ by what expired or was written in between; a difference above that says that the node went on as a
-     * primary while nobody looked.
-     */
-    private static boolean holdsClearlyMore(NodeView node, NodeView other) {
-        long keys = other.data().keys();
-        return !node.data().replicationId().equals(other.data().replicationId())
-                && node.data().keys() > keys + Math.max(FEW_KEYS, keys / 10);
-    }
-
-    /**
-     * Whether {@code node} leads since it was promoted, while {@code other} was restarted and leads no more. The same
-     * would be seen of one that hung while another one led, so a person has to say.
-     */
-    private static boolean wentOnAfter(NodeView node, NodeView other) {
-        return node.isPrimary()
-                && !node.isBlank()
-                && !node.data().previousReplicationId().isEmpty()
-                && other.data().role() == NodeView.Role.PARKED;
     }
 
     private String why(NodeView best) {
