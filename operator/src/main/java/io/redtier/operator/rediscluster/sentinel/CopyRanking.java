@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.sentinel;
 
 import io.redtier.operator.rediscluster.plan.NodeStorage.AofTimes;
+import io.redtier.operator.rediscluster.plan.NodeStorage.FileState;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.PrimaryEpoch;
 import java.util.ArrayList;
@@ -49,10 +50,11 @@ record CopyRanking(ClusterView view) {
                 prefer(node -> !view.wasOverruled(node)),
                 NodeView::isAheadOf,
                 CopyRanking::wentOnAfter,
-                prefer(node -> !node.hasLoadedIncompleteFiles()),
+                prefer(node -> node.data().storage().files() != FileState.LOADED_OUTDATED),
                 (node, other) -> times(node).wasAppendedAfter(times(other)),
                 CopyRanking::hasLaterOffset,
                 CopyRanking::holdsClearlyMore,
+                prefer(node -> !node.hasLoadedIncompleteFiles()),
                 prefer(NodeView::isPrimary),
                 prefer(node -> node.pod().equals(lastPrimary)),
                 (node, other) -> times(other).written() > 0 && times(node).appended() > times(other).written(),

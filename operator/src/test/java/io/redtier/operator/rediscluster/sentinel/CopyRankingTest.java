@@ -55,11 +55,23 @@ class CopyRankingTest {
     }
 
     @Test
-    void completeFilesBeatIncompleteOnes() {
+    void filesOfAnUnknownAgeLose() {
         NodeView last = aof(0, 0, 90);
         ClusterView view = view(last.with(last.data().storage().with(FileState.LOADED_OUTDATED)), aof(1, 0, 10));
 
         assertThat(recovered(view, Degraded.AMBIGUOUS_PRIMARY)).isEqualTo("shop-1");
+    }
+
+    @Test
+    void theSnapshotOfASyncWinsOnlyWithClearlyMoreKeys() {
+        NodeView last = aof(0, 0, 90);
+        NodeView synced = last.with(last.data().storage().with(FileState.LOADED_FROM_SYNC));
+        NodeView pending = Views.silent(2, State.STOPPED);
+
+        assertThat(recovered(view(synced, aof(1, 0, 10), pending), Degraded.WAITING_FOR_NODES))
+                .isEqualTo("shop-0");
+        assertThat(recovered(view(synced, aof(1, 0, 89), pending), Degraded.WAITING_FOR_NODES))
+                .isEqualTo("shop-1");
     }
 
     @Test
