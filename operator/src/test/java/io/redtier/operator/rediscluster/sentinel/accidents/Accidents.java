@@ -17,20 +17,15 @@ import java.util.function.Consumer;
 final class Accidents {
 
     private static final int HEALING_TICKS = 900;
-    /** The documented 5 s, in ticks. */
-    private static final int READY_DELAY = 2;
 
     private final SplittableRandom random;
     private final RedisCluster cluster;
     private final Tier tier;
     private final Operator operator;
-    private int wronglyReady;
+    private final StatusChecks status;
 
     /** The tick in which the next leader starts; negative if no leader change is under way. */
     private int nextLeaderAt = -1;
-
-    private Object rolloutProgress;
-    private int silentlyStuck;
 
     Accidents(long seed) {
         random = new SplittableRandom(seed);
@@ -50,10 +45,61 @@ final class Accidents {
                 standalone ? null : ClusterSpec.topology(cluster).settings());
         tier.fencing = IsolationFencing.isOn(cluster);
         operator = new Operator(tier, cluster);
+        status = new StatusChecks(tier, operator);
     }
 
     /** Throws an {@link AssertionError} with the whole sequence if an invariant is violated. */
     void run() {
+        form();
+        injectFaults(random.nextInt(3, 16));
+        heal();
+        tier.replication.syncTicks = Math.min(tier.replication.syncTicks, 6);
+        tier.ledger.planned = !tier.sentinels.isEmpty();
+        for (Pod pod : tier.pods()) {
+            tier.log("restart " + pod.name);
+            if (pod instanceof RedisPod node && node.isPrimary()) {
+                operator.requestSwitchover();
+            }
+            pod.delete();
+            awaitHealthy();
+        }
+    }
+
+    /** As {@link #run}, but some pods stay away after the faults, and writes must resume without them. */
+    void runOutage(boolean autoRecovery) {
+        if (autoRecovery) {
+            operator.recovery.enable();
+        }
+        form();
+        Outage outage = outage();
+        injectFaults(pick(List.of(0, 0, 2, 5, 10)));
+        if (random.nextBoolean()) {
+            outage.shutDownInStages();
+        }
+        outage.losePods();
+        repairPods();
+        // A downgrade is a fault too, because no pod can start with the files of the later version.
+        if (tier.nodes.stream().anyMatch(node -> node.diskVersion > tier.version)) {
+            changeVersion(8);
+        }
+        outage.awaitWrites();
+        outage.returnPods();
+        heal();
+    }
+
+    /** As {@link #run}, but the primary keeps serving, and only the operator cannot reach it. */
+    void runWithOperatorCutOff() {
+        operator.recovery.enable();
+        form();
+        outage().cutOffOperator();
+        heal();
+    }
+
+    private Outage outage() {
+        return new Outage(tier, operator, random, this::tick);
+    }
+
+    private void form() {
         tier.log(cluster.getSpec().getMode() + ", " + tier.size + " pods on " + tier.machines.size()
                 + " Kubernetes nodes, persistent: " + ClusterSpec.isPersistent(cluster) + ", fencing: " + tier.fencing
                 + ", sentinels on "
@@ -65,7 +111,10 @@ final class Accidents {
         if (random.nextBoolean()) {
             useLargeData();
         }
-        for (int events = random.nextInt(3, 16); events > 0; events--) {
+    }
+
+    private void injectFaults(int count) {
+        for (int events = count; events > 0; events--) {
             happen();
             for (int ticks = pick(List.of(0, 0, 1, 2, 4, 8, 25, 70)); ticks > 0; ticks--) {
                 tick();
@@ -73,17 +122,6 @@ final class Accidents {
                     approve();
                 }
             }
-        }
-        heal();
-        tier.replication.syncTicks = Math.min(tier.replication.syncTicks, 6);
-        tier.ledger.planned = !tier.sentinels.isEmpty();
-        for (Pod pod : tier.pods()) {
-            tier.log("restart " + pod.name);
-            if (pod instanceof RedisPod node && node.isPrimary()) {
-                operator.requestSwitchover();
-            }
-            pod.delete();
-            awaitHealthy();
         }
     }
 
@@ -109,7 +147,7 @@ final class Accidents {
             case 3 -> act("resume all", () -> tier.pods().forEach(pod -> pod.frozen = false));
             case 4, 5 -> toPod("delete", pod -> pod.terminating = true);
             case 6, 7, 8 -> act("cut off" + onMachine, () -> machine.side = random.nextInt(1, 3));
-            case 9 -> act("power off" + onMachine, () -> powerOff(machine));
+            case 9 -> act("power off" + onMachine, () -> tier.powerOff(machine));
             case 10, 11 -> act("restore" + onMachine, () -> restore(machine));
             case 12 -> act("evict from" + onMachine, () -> on(machine).forEach(pod -> pod.terminating = true));
             case 13 -> toPod("fill the disk of", this::fillDisk);
@@ -159,11 +197,6 @@ final class Accidents {
         return tier.pods().stream().filter(pod -> pod.machine == machine).toList();
     }
 
-    private void powerOff(Machine machine) {
-        machine.off = true;
-        on(machine).forEach(Pod::kill);
-    }
-
     private void restore(Machine machine) {
         if (machine.off && random.nextBoolean()) {
             tier.log("its pods get new addresses");
@@ -202,14 +235,18 @@ final class Accidents {
         }
     }
 
-    private void heal() {
-        tier.log("heal everything");
-        tier.machines.forEach(this::restore);
+    private void repairPods() {
         tier.pods().forEach(pod -> pod.frozen = false);
         for (RedisPod node : tier.nodes) {
             node.diskFull = false;
             node.sync();
         }
+    }
+
+    private void heal() {
+        tier.log("heal everything");
+        tier.machines.forEach(this::restore);
+        repairPods();
         if (random.nextBoolean()) {
             operator.stop();
             for (int i = 0; i < 15; i++) {
@@ -254,31 +291,7 @@ final class Accidents {
             }
         }
         operator.reconcile();
-        boolean writable = tier.nodes.stream()
-                .anyMatch(node -> node.label.equals(Labels.PRIMARY) && node.answers(0) && tier.acceptsWrites(node));
-        boolean ready = operator.state().filter(ClusterState::takesWrites).isPresent();
-        wronglyReady = ready && !writable ? wronglyReady + 1 : 0;
-        if (wronglyReady > READY_DELAY) {
-            throw tier.failure("Ready is True while writes fail");
-        }
-        checkRolloutIsReported();
-    }
-
-    private void checkRolloutIsReported() {
-        Object progress = List.of(
-                tier.revision,
-                tier.pods().stream()
-                        .filter(pod -> pod.revision == tier.revision)
-                        .map(pod -> pod.uid + pod.isReady())
-                        .toList());
-        boolean stuck = operator.state().filter(ClusterState::rollingOut).isPresent()
-                && progress.equals(rolloutProgress)
-                && !operator.reportsTrouble();
-        rolloutProgress = progress;
-        silentlyStuck = stuck ? silentlyStuck + 1 : 0;
-        if (silentlyStuck > Rollouts.DEADLINE_TICKS + READY_DELAY) {
-            throw tier.failure("an update makes no progress, and the status does not say so");
-        }
+        status.check();
     }
 
     /** Clients on every side find a primary through the Service or through a sentinel. */

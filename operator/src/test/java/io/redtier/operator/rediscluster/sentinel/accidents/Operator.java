@@ -37,12 +37,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the operator's decisions against the model, in the order of the reconciler. Mutable. */
 final class Operator {
+
+    final Recovery recovery;
 
     private final Tier tier;
     private final RedisCluster cluster;
@@ -57,6 +58,7 @@ final class Operator {
     Operator(Tier tier, RedisCluster cluster) {
         this.tier = tier;
         this.cluster = cluster;
+        this.recovery = new Recovery(tier, cluster);
         cluster.setStatus(new RedisClusterStatus());
         cluster.getStatus().setConditions(List.of());
     }
@@ -70,6 +72,7 @@ final class Operator {
         tier.operatorRuns = false;
         state = null;
         histories = Histories.NONE;
+        recovery.operatorStopped();
         tier.ledger.operatorStopped();
     }
 
@@ -93,7 +96,13 @@ final class Operator {
     void approve(ApprovalRequest offer) {
         tier.log("approved: " + offer.what());
         cluster.getMetadata().setAnnotations(new HashMap<>(Map.of(ClusterSpec.APPROVE, offer.id())));
-        String[] halves = offer.what().split(";", 2);
+        giveUp(offer.what());
+        reconcile();
+    }
+
+    /** Gives up the writes that the description of an approved request names. */
+    private void giveUp(String what) {
+        String[] halves = what.split(";", 2);
         List<RedisPod> named = named(halves[0]);
         if (halves[0].startsWith("make")) {
             tier.ledger.approve(named.get(0), named(halves[1]), true);
@@ -101,7 +110,6 @@ final class Operator {
             int loser = halves[0].startsWith("let " + named.get(0).name) ? 0 : 1;
             tier.ledger.approve(named.get(1 - loser), List.of(named.get(loser)), false);
         }
-        reconcile();
     }
 
     /** Returns whether the status reports a fault, or asks for an approval. */
@@ -122,7 +130,7 @@ final class Operator {
     /** As the annotation that requests a switchover. */
     void requestSwitchover() {
         if (tier.operatorRuns) {
-            ClusterObservation found = observe();
+            ClusterObservation found = observe(cluster);
             if (found.plan().steps().isEmpty() && found.plan().problems().isEmpty()) {
                 found.topology()
                         .groups()
@@ -138,18 +146,16 @@ final class Operator {
         Instant now = Tier.timeOf(tier.now);
         Rollout rollout = Rollouts.of(tier);
         ClusterObservation found =
-                observe().with(rollout.rollingUpdate(), MaintenanceWindow.ALWAYS, Rollouts.DEADLINE, now);
+                recovery.observe(this::observe, this::giveUp).with(rollout.rollingUpdate(), MaintenanceWindow.ALWAYS, Rollouts.DEADLINE, now);
         Plan plan = found.plan();
         histories = histories.after(found.nodes(), now);
         histories.discards().forEach(tier.ledger::report);
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
-        Set<String> ready =
-                tier.pods().stream().filter(Pod::isReady).map(pod -> pod.name).collect(Collectors.toSet());
         state = new ClusterState(
                         Optional.empty(),
                         rollout,
                         found,
-                        ready,
+                        tier.readyPods(),
                         Optional.empty(),
                         Optional.empty(),
                         KubernetesFaults.NONE)
@@ -177,7 +183,7 @@ final class Operator {
         }
     }
 
-    private ClusterObservation observe() {
+    private ClusterObservation observe(RedisCluster subject) {
         int wanted = Math.max(tier.size, ClusterSpec.dataPods(cluster));
         ClusterView view = new ClusterView(
                 tier.nodes.stream()
@@ -192,7 +198,7 @@ final class Operator {
                 lastPrimaryIp);
         Map<String, String> machines = tier.pods().stream()
                 .collect(Collectors.toMap(pod -> pod.name, pod -> "node-" + tier.machines.indexOf(pod.machine)));
-        return ClusterObservation.of(cluster, view.withMachines(machines), tier.size);
+        return ClusterObservation.of(subject, view.withMachines(machines), tier.size);
     }
 
     private void execute(Step step) {

@@ -11,6 +11,10 @@ abstract class Pod {
     boolean running;
     boolean frozen;
     boolean terminating;
+    /** Whether no Kubernetes node takes the pod after its deletion. */
+    boolean unschedulable;
+    /** Whether the operator's connections time out, while the kubelet, clients and other pods reach the pod. */
+    boolean hidden;
     /** Ticks for which the start script has waited. */
     int gated;
 
@@ -44,6 +48,10 @@ abstract class Pod {
 
     boolean answers(int side) {
         return isActive() && machine.side == side;
+    }
+
+    boolean answersOperator() {
+        return answers(0) && !hidden;
     }
 
     boolean reaches(Pod other) {

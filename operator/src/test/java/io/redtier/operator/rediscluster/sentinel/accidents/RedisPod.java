@@ -248,7 +248,7 @@ final class RedisPod extends Pod {
         State answering = loading > 0 ? State.LOADING : State.UP;
         State state = !exists() || !running && isManaged() && gated == 0
                 ? State.STOPPED
-                : answers(0) ? answering : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
+                : answersOperator() ? answering : !running && isManaged() ? State.DOWN : State.UNREACHABLE;
         Optional<NodeIssue> issue = Optional.of(new NodeIssue(Degraded.DISK_WRITES_FAILING, "rejects writes"))
                 .filter(any -> diskFull)
                 .or(() -> Optional.of(new NodeIssue(Degraded.TOO_FEW_REPLICAS, "rejects writes"))

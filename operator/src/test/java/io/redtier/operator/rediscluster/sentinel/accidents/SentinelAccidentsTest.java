@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  *       write that one replica confirmed survives if that replica can be promoted. A planned restart loses no write.
  *   <li>An update that makes no progress is reported within the progress deadline.
  *   <li>The RedisCluster becomes healthy, at the latest after an approval that the status offers.
+ *   <li>Writes resume within five minutes if one Redis pod runs, also after a staggered shutdown and while other pods stay
+ *       away: automatically with {@code spec.autoRecovery}, and otherwise after an approval that the status offers.
+ *   <li>The operator grants nothing while only the operator is cut off from a serving primary.
  *   <li>Ready does not stay True while clients on the operator's side cannot write.
  *   <li>On Linux: the shipped pod scripts make the same decision as their models, for every observation.
  * </ul>
@@ -37,15 +41,34 @@ class SentinelAccidentsTest {
 
     @Test
     void randomAccidentsKeepTheInvariants() {
+        runSeeds(Accidents::run);
+    }
+
+    @Test
+    void writesResumeAutomaticallyWithAutoRecovery() {
+        runSeeds(accidents -> accidents.runOutage(true));
+    }
+
+    @Test
+    void writesResumeAtTheLatestAfterAnOfferedApproval() {
+        runSeeds(accidents -> accidents.runOutage(false));
+    }
+
+    @Test
+    void nothingIsGrantedWhileOnlyTheOperatorIsCutOff() {
+        runSeeds(Accidents::runWithOperatorCutOff);
+    }
+
+    private void runSeeds(Consumer<Accidents> scenario) {
         Long only = Long.getLong("accidents.seed");
         if (only != null) {
-            run(only);
+            run(only, scenario);
             return;
         }
         Map<String, List<Long>> seedsByViolation = new TreeMap<>();
         LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 100)).forEach(seed -> {
             try {
-                run(seed);
+                run(seed, scenario);
             } catch (AssertionError e) {
                 String violation = e.getMessage().split("[\n:{]", 2)[0];
                 if (seedsByViolation.getOrDefault(violation, List.of()).size() < 3) {
@@ -66,9 +89,9 @@ class SentinelAccidentsTest {
                 .isEmpty();
     }
 
-    private void run(long seed) {
+    private void run(long seed, Consumer<Accidents> scenario) {
         Accidents accidents = new Accidents(seed);
-        accidents.run();
+        scenario.accept(accidents);
         if (OS.LINUX.isCurrentOs()) {
             accidents.decisions().assertSameIn(new Shell(ImageTools.SYSTEM, directory));
         }

@@ -233,7 +233,7 @@ final class SentinelPod extends Pod {
     }
 
     SentinelView view() {
-        boolean answers = answers(0);
+        boolean answers = answersOperator();
         return new SentinelView(
                 name,
                 uid,

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sentinel.accidents;
 
+import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.NodeView.Role;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.scripts.Decisions;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -75,7 +78,7 @@ final class Tier {
     }
 
     boolean reachesOperator(Pod pod) {
-        return operatorRuns && pod.machine.side == 0;
+        return operatorRuns && pod.machine.side == 0 && !pod.hidden;
     }
 
     /** Returns the replicas that receive the primary's writes. */
@@ -101,6 +104,12 @@ final class Tier {
         return node.isPrimary() && node.loading == 0 && !node.frozen && !node.diskFull && !lacksReplicas(node);
     }
 
+    /** Returns whether clients on the operator's side can write through the Service. */
+    boolean isWritable() {
+        return nodes.stream()
+                .anyMatch(node -> node.label.equals(Labels.PRIMARY) && node.answers(0) && acceptsWrites(node));
+    }
+
     String newId() {
         return "x" + ++lastId;
     }
@@ -119,6 +128,15 @@ final class Tier {
         return Stream.<Pod>concat(nodes.stream(), sentinels.stream())
                 .filter(Pod::exists)
                 .toList();
+    }
+
+    Set<String> readyPods() {
+        return pods().stream().filter(Pod::isReady).map(pod -> pod.name).collect(Collectors.toSet());
+    }
+
+    void powerOff(Machine machine) {
+        machine.off = true;
+        pods().stream().filter(pod -> pod.machine == machine).forEach(Pod::kill);
     }
 
     void tick() {
@@ -156,7 +174,7 @@ final class Tier {
         pod.terminating |= pod.exists() && !wanted;
         if (pod.isManaged() && pod.terminating) {
             pod.delete();
-        } else if (pod.isManaged() && wanted && !pod.exists()) {
+        } else if (pod.isManaged() && wanted && !pod.exists() && !pod.unschedulable) {
             pod.uid = newId();
             pod.ip = newId();
             pod.revision = revision;
