@@ -10,7 +10,9 @@ import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
 import io.redtier.operator.rediscluster.sharding.ShardsView.BlockedSlots;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** Queries the Redis nodes and sentinels of a RedisCluster in any mode. Stateless. */
 final class NodeQueries {
@@ -20,6 +22,7 @@ final class NodeQueries {
     /**
      * @param needsCopies see {@link Rollout#needsCopies}
      * @param blocked slots whose migration was refused
+     * @param startGrace how long a missing pod may take to start
      * @param readings takes what the nodes say of their directives
      */
     static ClusterObservation observe(
@@ -29,17 +32,15 @@ final class NodeQueries {
             TopologyObserver observer,
             boolean needsCopies,
             BlockedSlots blocked,
+            Duration startGrace,
             ObservedNodeConfig readings) {
-        return ClusterSpec.isSharded(cluster)
-                ? ShardedObservation.of(
-                        cluster,
-                        new ShardsView(
-                                observer.observeShards(credentials, pods.data(), readings)
-                                        .nodes(),
-                                blocked),
-                        pods.dataReplicas(),
-                        needsCopies)
-                : ClusterObservation.of(
+        if (ClusterSpec.isSharded(cluster)) {
+            ShardsView view = observer.observeShards(credentials, pods.data(), readings);
+            Set<String> overdue = observer.overduePods(credentials.clusterUid(), view, startGrace);
+            return ShardedObservation.of(
+                    cluster, new ShardsView(view.nodes(), blocked, overdue), pods.dataReplicas(), needsCopies);
+        }
+        return ClusterObservation.of(
                         cluster,
                         observer.observe(
                                         credentials,

@@ -42,6 +42,7 @@ public final class ObservationStep {
     private final PeakMeter peaks;
     private final Clock clock;
     private final Duration fileRefresh;
+    private final Duration startGrace;
     private final Zones zones = new Zones();
 
     ObservationStep(
@@ -61,6 +62,7 @@ public final class ObservationStep {
         this.peaks = peaks;
         this.clock = clock;
         this.fileRefresh = config.rediscluster().fileRefresh();
+        this.startGrace = config.rediscluster().startGrace();
     }
 
     /**
@@ -154,6 +156,7 @@ public final class ObservationStep {
                 observer,
                 earlier.needsCopies(),
                 execution.blockedSlots(cluster.getMetadata().getUid()),
+                startGrace,
                 readings);
         return new NodeAnswers(earlier.credentials(), earlier.pods(), earlier.needsCopies(), readings, nodes);
     }
@@ -179,6 +182,7 @@ public final class ObservationStep {
                 observer,
                 needsCopies,
                 execution.blockedSlots(cluster.getMetadata().getUid()),
+                startGrace,
                 config.readings());
         return new Observed(error, credentials, config, ConfigReconciliation.Result.none(), needsCopies, pods, nodes);
     }

@@ -11,10 +11,13 @@ import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
+import io.redtier.operator.rediscluster.sharding.StoppedPods;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.ConnectException;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +46,8 @@ public class TopologyObserver {
     private final FullNodes fullNodes;
     private final AofRewrites aofRewrites;
     private final Transfers transfers;
+    private final ClusterMemory.Slot<StoppedPods> stopped;
+    private final Clock clock;
 
     public TopologyObserver(ClusterMemory memory, Connections connections, Clock clock) {
         this.connections = connections;
@@ -50,6 +55,8 @@ public class TopologyObserver {
         this.aofRewrites = new AofRewrites(memory, connections, clock);
         this.transfers = new Transfers(memory, clock);
         this.standing = connections.standing();
+        this.stopped = memory.slot();
+        this.clock = clock;
         this.signs = new NodeLiveness(memory, clock);
     }
 
@@ -111,6 +118,14 @@ public class TopologyObserver {
         keepOnly(credentials.clusterUid(), nodes);
         return new ShardsView(signs.check(
                 credentials.clusterUid(), parallelCalls.ask(nodes, pod -> shardNode(pod, credentials, readings))));
+    }
+
+    /** Records which pods of the view do not run, and returns those that have had {@code grace} to start. */
+    public Set<String> overduePods(String clusterUid, ShardsView view, Duration grace) {
+        Instant now = clock.instant();
+        StoppedPods pods = stopped.getOrDefault(clusterUid, StoppedPods.NONE).after(view, now);
+        stopped.put(clusterUid, pods);
+        return pods.overdue(grace, now);
     }
 
     private void keepOnly(String clusterUid, List<PodRef> pods) {

@@ -37,7 +37,7 @@ final class FailoverPlanner {
         UnfinishedMigrations.absentTargets(ownership).stream()
                 .filter(id -> !ownership.ownedByAbsent().containsKey(id))
                 .forEach(this::failOverMigrationTarget);
-        if (steps.isEmpty() && allPodsSeen()) {
+        if (steps.isEmpty() && view.showsAllData(spec)) {
             forgetDeadNodes();
         }
     }
@@ -65,20 +65,6 @@ final class FailoverPlanner {
         return lost;
     }
 
-    /** Whether every wanted pod answers, and no other may hold unseen data. */
-    boolean allPodsSeen() {
-        return unseen().isEmpty()
-                && view.nodes().stream()
-                        .filter(node -> node.node().ordinal() < spec.pods())
-                        .allMatch(ShardNode::isUp);
-    }
-
-    private List<ShardNode> unseen() {
-        return view.nodes().stream()
-                .filter(node -> node.mayHoldUnseenData(spec.persistent()))
-                .toList();
-    }
-
     private void failOver(String id, Slots slots) {
         List<ShardNode> replicas = ownership.replicasOf(id);
         ClusterNodesEntry last = ownership.absent().get(id);
@@ -93,7 +79,7 @@ final class FailoverPlanner {
                     "the primary of slots " + slots + " at " + last.ip()
                             + " does not answer; the other primaries will promote one of " + names(replicas)));
             forceElection(id, slots, last, replicas);
-        } else if (!unseen().isEmpty()
+        } else if (!view.unseen(spec).isEmpty()
                 || new ReplicaCopies(replicas).candidates().size() > 1) {
             takeOverIfApproved(slots, new ReplicaCopies(replicas));
         } else {
@@ -108,7 +94,7 @@ final class FailoverPlanner {
     private void takeOverIfApproved(Slots slots, ReplicaCopies copies) {
         List<ApprovalRequest> requests = new ArrayList<>();
         for (ShardNode replica : copies.candidates()) {
-            List<ShardNode> losers = new ArrayList<>(unseen());
+            List<ShardNode> losers = new ArrayList<>(view.unseen(spec));
             losers.addAll(copies.rivalsOf(replica));
             ApprovalRequest takeover = ApprovalRequests.takeover(replica, slots, losers, ownership);
             if (takeover.isTaken(spec.approved())) {
@@ -118,7 +104,7 @@ final class FailoverPlanner {
             requests.add(takeover);
         }
         problems.add(
-                unseen().isEmpty()
+                view.unseen(spec).isEmpty()
                         ? new Problem(
                                 Degraded.AMBIGUOUS_PRIMARY,
                                 "the primary of slots " + slots
@@ -201,7 +187,7 @@ final class FailoverPlanner {
 
     private void reassignLostSlots(String id, Slots slots) {
         ClusterNodesEntry last = ownership.absent().get(id);
-        if (allPodsSeen() && !isDead(last)) {
+        if (view.showsAllData(spec) && !isDead(last)) {
             problems.add(new Problem(
                     Degraded.WAITING_FOR_NODES,
                     "slots " + slots + " are owned by a node at " + last.ip() + " (" + id
@@ -209,10 +195,10 @@ final class FailoverPlanner {
                             + " reassigned while that node is active. If this persists, stop the node, or run"
                             + " CLUSTER FORGET " + id
                             + " on every node"));
-        } else if (allPodsSeen()) {
+        } else if (view.showsAllData(spec)) {
             steps.add(forget(
                     id,
-                    "all pods answer, and none is this node or holds a copy of its data: slots " + slots
+                    "no pod is this node or can hold a copy of its data: slots " + slots
                             + " are reassigned without data"));
         } else {
             reassignUnseenSlots(id, slots);
@@ -226,7 +212,7 @@ final class FailoverPlanner {
                 .noneMatch(
                         entry -> !entry.id().equals(id) && entry.claim().slots().intersects(slots)));
         Optional<ApprovalRequest> approval =
-                heir.map(shard -> ApprovalRequests.giveAway(shard, slots, missing(), ownership));
+                heir.map(shard -> ApprovalRequests.giveAway(shard, slots, view.missing(), ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             steps.add(forget(id, approval.get().reason()));
             steps.add(new AddSlots(
@@ -236,18 +222,12 @@ final class FailoverPlanner {
         }
     }
 
-    private List<ShardNode> missing() {
-        return view.nodes().stream()
-                .filter(node -> !node.isUp() || node.node().terminating())
-                .toList();
-    }
-
     private Problem waitingForNodes(Slots slots, List<ApprovalRequest> approvals) {
         return new Problem(
                 Degraded.WAITING_FOR_NODES,
                 "slots " + slots
                         + " have no running owner and are not reassigned until these pods report what data they hold: "
-                        + names(missing()),
+                        + names(view.missing()),
                 approvals);
     }
 

@@ -2,12 +2,10 @@ package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
-import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
-import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
@@ -73,13 +71,14 @@ public final class ShardsPlanner {
         ReplicaPlanner replicaPlanner = new ReplicaPlanner(view, spec, ownership);
         replicaPlanner.reconnectReplicas();
         if (failoverPlanner.steps().isEmpty() && !failoverPlanner.hasLostSlots()) {
-            boolean complete = failoverPlanner.allPodsSeen();
             if (!ownership.disputed().isEmpty()) {
                 problems.add(disputed());
             } else if (!ownership.unassigned().isEmpty()) {
-                assignSlots(complete);
+                UnassignedSlots unassigned = new UnassignedSlots(view, spec, ownership);
+                steps.addAll(unassigned.steps());
+                problems.addAll(unassigned.problems());
             } else {
-                distribute(replicaPlanner, complete);
+                distribute(replicaPlanner);
             }
         }
         steps.addAll(replicaPlanner.steps());
@@ -100,13 +99,13 @@ public final class ShardsPlanner {
     }
 
     /** Finishes migrations first, then completes the shards, and only then moves slots. */
-    private void distribute(ReplicaPlanner replicaPlanner, boolean complete) {
-        UnfinishedMigrations unfinished = new UnfinishedMigrations(spec, ownership, complete);
+    private void distribute(ReplicaPlanner replicaPlanner) {
+        UnfinishedMigrations unfinished = new UnfinishedMigrations(spec, ownership, view.showsAllData(spec));
         if (!unfinished.isEmpty()) {
             moves.addAll(unfinished.steps());
             return;
         }
-        boolean calm = complete && problems.isEmpty();
+        boolean calm = view.isComplete(spec) && problems.isEmpty();
         TargetShards targetShards = new TargetShards(ownership, spec, calm);
         Resharding resharding = new Resharding(spec, targetShards, view.blocked());
         Optional<Problem> refusal = resharding.refusal();
@@ -135,8 +134,7 @@ public final class ShardsPlanner {
      * recovering. No node joins a shard or is forgotten.
      */
     private void repairWithout(List<ShardNode> strangers) {
-        ShardsView known = new ShardsView(
-                view.nodes().stream().filter(node -> !strangers.contains(node)).toList(), view.blocked());
+        ShardsView known = view.without(strangers);
         SlotOwnership among = SlotOwnership.of(known);
         FailoverPlanner failoverPlanner = new FailoverPlanner(known, spec, among);
         steps.addAll(failoverPlanner.elections());
@@ -160,93 +158,6 @@ public final class ShardsPlanner {
                         + " according to other nodes, but the owner does not claim them. The slots are not"
                         + " reassigned until all nodes agree. If this persists, run CLUSTER ADDSLOTS for these"
                         + " slots on their owner");
-    }
-
-    /** Assigns slots without an owner to new primaries; where there are enough, to the one with the fewest slots. */
-    private void assignSlots(boolean complete) {
-        if (!complete || !ownership.ownedByAbsent().isEmpty()) {
-            waitForOwners();
-            return;
-        }
-        List<ShardNode> keepers = ownership.free().stream()
-                .filter(node -> node.node().data().keys() > 0)
-                .toList();
-        if (!keepers.isEmpty()) {
-            reportKeysWithoutSlots(keepers.get(0));
-            return;
-        }
-        List<ShardNode> primaries =
-                ownership.shards().stream().map(Shard::primary).toList();
-        List<ShardNode> chosen = newPrimaries(primaries);
-        if (chosen.isEmpty() && primaries.isEmpty()) {
-            problems.add(new Problem(Degraded.WAITING_FOR_NODES, "no node can become a primary yet"));
-            return;
-        }
-        if (chosen.isEmpty()) {
-            Shard smallest = ownership.smallest().orElseThrow();
-            steps.add(new AddSlots(smallest.primary(), ownership.unassigned(), "the slots are unassigned"));
-            return;
-        }
-        String reason = primaries.isEmpty()
-                ? "the cluster is new, and no node owns slots or holds data"
-                : "the slots are unassigned and a shard is missing";
-        List<Slots> parts = ownership.unassigned().split(chosen.size());
-        for (int i = 0; i < chosen.size(); i++) {
-            steps.add(new AddSlots(chosen.get(i), parts.get(i), reason));
-        }
-    }
-
-    private void waitForOwners() {
-        List<ShardNode> missing =
-                view.nodes().stream().filter(node -> !node.isUp()).toList();
-        Optional<ApprovalRequest> approval = ownership
-                .heir()
-                .filter(heir -> ownership.ownedByAbsent().isEmpty())
-                .map(heir -> ApprovalRequests.giveAway(heir, ownership.unassigned(), missing, ownership));
-        if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
-            steps.add(new AddSlots(
-                    ownership.heir().orElseThrow().primary(),
-                    ownership.unassigned(),
-                    approval.get().reason()));
-            return;
-        }
-        problems.add(new Problem(
-                Degraded.WAITING_FOR_NODES,
-                "slots " + ownership.unassigned() + " have no known owner; they will be assigned when all "
-                        + spec.pods() + " nodes answer, because one of these nodes may own them",
-                approval.stream().toList()));
-    }
-
-    /** A node without a shard holds keys of slots without an owner. */
-    private void reportKeysWithoutSlots(ShardNode keeper) {
-        ApprovalRequest own = ApprovalRequests.own(keeper, ownership.unassigned());
-        ApprovalRequest erase = ApprovalRequests.erase(keeper);
-        boolean isPrimary = keeper.primaryId().isEmpty();
-        if (isPrimary && own.isTaken(spec.approved())) {
-            steps.add(new AddSlots(keeper, ownership.unassigned(), own.reason()));
-        } else if (erase.isTaken(spec.approved())) {
-            steps.add(new Erase(keeper, erase.reason()));
-        } else {
-            problems.add(new Problem(
-                    Degraded.DATA_AT_RISK,
-                    keeper.pod() + " holds " + keeper.node().data().keys()
-                            + " keys in unassigned slots. Assign these slots to it (CLUSTER ADDSLOTS, after"
-                            + " CLUSTER FAILOVER TAKEOVER if it is a replica), or delete its pod and volume if you"
-                            + " do not need its data",
-                    isPrimary ? List.of(own, erase) : List.of(erase)));
-        }
-    }
-
-    /** A surplus pod is better than none: it fails over to a replica that stays. */
-    private List<ShardNode> newPrimaries(List<ShardNode> primaries) {
-        List<ShardNode> all = new ArrayList<>(primaries);
-        for (boolean stays : new boolean[] {true, false}) {
-            List<ShardNode> blank = ownership.free().stream()
-                    .filter(node -> node.isBlank() && node.node().ordinal() < spec.pods() == stays)
-                    .toList();
-            all.addAll(ReplicaAntiAffinity.primaries(blank, all, spec.shards() - all.size()));
-        }
-        return all.subList(primaries.size(), all.size());
     }
 
     private void label(SlotOwnership ownership) {

@@ -9,11 +9,18 @@ import java.util.Set;
  *
  * @param nodes one entry for every data pod that is wanted or exists, in order of their ordinals
  * @param blocked slots whose migration was refused
+ * @param overdue the names of the pods that have not started within their grace period; see {@link StoppedPods}
  */
-public record ShardsView(List<ShardNode> nodes, BlockedSlots blocked) {
+public record ShardsView(List<ShardNode> nodes, BlockedSlots blocked, Set<String> overdue) {
 
     public ShardsView {
         nodes = List.copyOf(nodes);
+        overdue = Set.copyOf(overdue);
+    }
+
+    /** Creates a view in which no pod is overdue. */
+    public ShardsView(List<ShardNode> nodes, BlockedSlots blocked) {
+        this(nodes, blocked, Set.of());
     }
 
     /** One in which no migration was refused. */
@@ -26,6 +33,36 @@ public record ShardsView(List<ShardNode> nodes, BlockedSlots blocked) {
         return nodes.stream()
                 .filter(node -> node.isUp() && !node.node().terminating())
                 .toList();
+    }
+
+    /** Returns the Redis nodes that do not answer or are terminating. */
+    List<ShardNode> missing() {
+        return nodes.stream()
+                .filter(node -> !node.isUp() || node.node().terminating())
+                .toList();
+    }
+
+    /** Returns the Redis nodes that may hold data which the operator cannot see. */
+    List<ShardNode> unseen(ShardsSpec spec) {
+        return nodes.stream()
+                .filter(node -> node.mayHoldUnseenData(spec.persistent()))
+                .toList();
+    }
+
+    /** Returns whether no pod may hold unseen data, and every wanted pod answers or has had its time to start. */
+    boolean showsAllData(ShardsSpec spec) {
+        return unseen(spec).isEmpty()
+                && missing().stream().filter(spec::keeps).allMatch(node -> overdue.contains(node.pod()));
+    }
+
+    /** Returns whether no pod may hold unseen data, and every wanted pod answers. */
+    boolean isComplete(ShardsSpec spec) {
+        return unseen(spec).isEmpty() && missing().stream().noneMatch(spec::keeps);
+    }
+
+    ShardsView without(List<ShardNode> others) {
+        return new ShardsView(
+                nodes.stream().filter(node -> !others.contains(node)).toList(), blocked, overdue);
     }
 
     /** The pods without what they say of the cluster. */

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.sharding;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -200,7 +201,7 @@ public final class SlotOwnership {
 
     /** Slots whose owner does not answer, by its node id. */
     public Map<String, Slots> ownedByAbsent() {
-        return Map.copyOf(ownedByAbsent);
+        return Collections.unmodifiableMap(ownedByAbsent);
     }
 
     /** How many slots have a living owner, 0 to 16384. */

@@ -21,9 +21,7 @@ record UnreachableExcessPods(ShardsView view, ShardsSpec spec) {
         if (letGo().filter(approval -> approval.isTaken(spec.approved())).isEmpty()) {
             return view;
         }
-        List<ShardNode> unseen = nodes().toList();
-        return new ShardsView(
-                view.nodes().stream().filter(node -> !unseen.contains(node)).toList(), view.blocked());
+        return view.without(nodes().toList());
     }
 
     /** What to say of them, except for those that are shutting down. */
