@@ -65,6 +65,7 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                 withAbsent(
                         cluster,
                         expected,
+                        unbound,
                         refs(ours, Labels.REDIS, unbound, ClusterSpec.isSharded(cluster) ? zones : pod -> "")),
                 dataReplicas,
                 refs(ours, Labels.SENTINEL, Set.of(), pod -> ""),
@@ -117,10 +118,10 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                 .findFirst();
     }
 
-    private static List<PodRef> withAbsent(RedisCluster cluster, int expected, List<PodRef> existing) {
+    private static List<PodRef> withAbsent(RedisCluster cluster, int expected, Set<String> unbound, List<PodRef> existing) {
         Map<Integer, PodRef> byOrdinal = new HashMap<>();
         for (int i = 0; i < expected; i++) {
-            byOrdinal.put(i, PodRef.absent(ClusterNames.primary(cluster) + "-" + i));
+            byOrdinal.put(i, PodRef.absent(ClusterNames.primary(cluster) + "-" + i, unbound.contains(ClusterNames.claim(cluster, i))));
         }
         existing.forEach(pod -> byOrdinal.put(pod.ordinal(), pod));
         List<PodRef> all = new ArrayList<>(byOrdinal.values());

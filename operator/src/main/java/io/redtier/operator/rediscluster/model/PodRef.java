@@ -26,7 +26,11 @@ public record PodRef(
 
     /** A pod that is wanted and does not exist. */
     public static PodRef absent(String name) {
-        return new PodRef(name, "", "", false, false, false, "", PodPlacement.NONE);
+        return absent(name, false);
+    }
+
+    static PodRef absent(String name, boolean unused) {
+        return new PodRef(name, "", "", false, unused, false, "", PodPlacement.NONE);
     }
 
     public int ordinal() {
