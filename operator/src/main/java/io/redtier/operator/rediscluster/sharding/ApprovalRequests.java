@@ -72,7 +72,7 @@ final class ApprovalRequests {
      */
     static ApprovalRequest giveAway(Shard shard, Slots slots, List<ShardNode> unseen, SlotOwnership ownership) {
         ShardNode owner = shard.primary();
-        String overruled = ownership.hasAbsentReplica(owner.id())
+        String overruled = !shard.slots().isEmpty() && ownership.hasAbsentReplica(owner.id())
                 ? "; if an unreachable replica has replaced " + owner.pod()
                         + ", one of the two also loses its recent writes to slots " + shard.slots()
                 : "";
@@ -86,6 +86,28 @@ final class ApprovalRequests {
                 "give slots " + slots + " to " + owner.pod() + " without data; " + lost + " will be lost" + overruled,
                 lost + overruled);
         return withRival(request, slots, ownership).during(slots.toString(), possibleHolders(slots, unseen, ownership));
+    }
+
+    /** Returns the request to divide all slots among empty Redis nodes, which know of no earlier owner. */
+    static ApprovalRequest startEmpty(List<ShardNode> owners, List<ShardNode> unseen, SlotOwnership ownership) {
+        ShardNode first = owners.get(0);
+        ApprovalRequest request = ApprovalRequest.losing(
+                ApprovalKind.AssignEmptySlots,
+                ApprovalRequest.idOf("start empty " + names(owners), first.node(), concerned(first, unseen)),
+                "give slots " + Slots.ALL + " to " + names(owners) + " without data",
+                "any data in these slots on " + names(unseen));
+        return withRival(request, Slots.ALL, ownership).during(Slots.ALL.toString(), views(unseen));
+    }
+
+    /** Returns the request to end a migration whose target may be one of the {@code unseen} nodes. */
+    static ApprovalRequest endMigration(ShardNode owner, Slots slots, List<ShardNode> unseen) {
+        return ApprovalRequest.losing(
+                        ApprovalKind.AssignSlotsWithKeys,
+                        ApprovalRequest.idOf("end migration " + slots, owner.node(), concerned(owner, unseen)),
+                        "end the migration of slots " + slots + " from " + owner.pod() + " without its target",
+                        "any data in these slots that exists only on " + names(unseen))
+                .undoneIf("the target has already claimed these slots and returns")
+                .during(slots.toString(), views(unseen));
     }
 
     /** A node whose shard is unknown may hold any slot. */

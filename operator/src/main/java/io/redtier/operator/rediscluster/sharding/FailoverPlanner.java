@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans failovers of shards: which replica takes over from a primary that does not answer, who gets slots without a
@@ -207,27 +208,37 @@ final class FailoverPlanner {
 
     /** No node that answers has a copy; one that does not may have it. */
     private void reassignUnseenSlots(String id, Slots slots) {
-        // Redis rejects slots that the heir attributes to another node than the forgotten one.
-        Optional<Shard> heir = ownership.heir().filter(shard -> shard.primary().entries().stream()
-                .noneMatch(
-                        entry -> !entry.id().equals(id) && entry.claim().slots().intersects(slots)));
+        Optional<Shard> heir = ownership
+                .heirs()
+                .filter(shard -> formerOwners(shard, id, slots).allMatch(former -> ownership.byId(former) == null))
+                .findFirst();
         Optional<ApprovalRequest> approval =
                 heir.map(shard -> ApprovalRequests.giveAway(shard, slots, view.missing(), ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
-            steps.add(forget(id, approval.get().reason()));
-            steps.add(new AddSlots(
-                    heir.orElseThrow().primary(), slots, approval.get().reason()));
+            ShardNode owner = heir.orElseThrow().primary();
+            String reason = approval.get().reason();
+            formerOwners(heir.get(), id, slots).forEach(former -> steps.add(new Forget(List.of(owner), former, reason)));
+            steps.add(forget(id, reason));
+            steps.add(new AddSlots(owner, slots, reason));
         } else {
             problems.add(waitingForNodes(slots, approval.stream().toList()));
         }
     }
 
+    /**
+     * Returns the other node IDs to which the heir attributes the slots, because it has missed a failover or a migration.
+     * Redis rejects the slots until the heir has forgotten those nodes.
+     */
+    private static Stream<String> formerOwners(Shard heir, String ownerId, Slots slots) {
+        return heir.primary().entries().stream()
+                .filter(entry -> !entry.id().equals(ownerId) && entry.slots().intersects(slots))
+                .map(ClusterNodesEntry::id);
+    }
+
     private Problem waitingForNodes(Slots slots, List<ApprovalRequest> approvals) {
         return new Problem(
                 Degraded.WAITING_FOR_NODES,
-                "slots " + slots
-                        + " have no running owner and are not reassigned until these pods report what data they hold: "
-                        + names(view.missing()),
+                "slots " + slots + " have no running owner and are not reassigned until " + view.describeWait(spec),
                 approvals);
     }
 

@@ -2,12 +2,14 @@ package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
+import io.redtier.operator.rediscluster.sharding.ShardStep.Settle;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Takeover;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +105,9 @@ public final class ShardsPlanner {
         UnfinishedMigrations unfinished = new UnfinishedMigrations(spec, ownership, view.showsAllData(spec));
         if (!unfinished.isEmpty()) {
             moves.addAll(unfinished.steps());
+            if (problems.isEmpty() && !view.unseen(spec).isEmpty()) {
+                unfinished.withoutTarget().forEach(this::settleIfApproved);
+            }
             return;
         }
         boolean calm = view.isComplete(spec) && problems.isEmpty();
@@ -127,6 +132,19 @@ public final class ShardsPlanner {
                 && resharding.isSafe()) {
             moves.addAll(resharding.steps());
         }
+    }
+
+    private void settleIfApproved(Settle settle) {
+        ApprovalRequest request = ApprovalRequests.endMigration(settle.owner(), settle.slots(), view.unseen(spec));
+        if (request.isTaken(spec.approved())) {
+            moves.add(new Settle(settle.owner(), settle.slots(), settle.others(), request.reason()));
+            return;
+        }
+        problems.add(new Problem(
+                Degraded.WAITING_FOR_NODES,
+                "the migration of slots " + settle.slots() + " has lost its target, so they accept no new keys until "
+                        + view.describeWait(spec),
+                List.of(request)));
     }
 
     /**

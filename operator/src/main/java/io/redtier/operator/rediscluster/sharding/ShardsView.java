@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.sharding;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Observed nodes of one RedisCluster of mode Cluster. Immutable.
@@ -58,6 +59,14 @@ public record ShardsView(List<ShardNode> nodes, BlockedSlots blocked, Set<String
     /** Returns whether no pod may hold unseen data, and every wanted pod answers. */
     boolean isComplete(ShardsSpec spec) {
         return unseen(spec).isEmpty() && missing().stream().noneMatch(spec::keeps);
+    }
+
+    /** Describes what must happen before slots are assigned, to be read after "until". */
+    String describeWait(ShardsSpec spec) {
+        return (unseen(spec).isEmpty()
+                        ? "these pods, which hold no data, start or exceed their grace period: "
+                        : "these pods report what data they hold: ")
+                + missing().stream().map(ShardNode::pod).collect(Collectors.joining(", "));
     }
 
     ShardsView without(List<ShardNode> others) {

@@ -116,12 +116,19 @@ public final class SlotOwnership {
                 .min(Comparator.comparingInt(shard -> shard.slots().count()));
     }
 
-    /** Returns the shard that gets slots without their data: preferably one whose primary cannot have been replaced. */
-    Optional<Shard> heir() {
-        return shards.stream()
-                .min(Comparator.comparing((Shard shard) ->
-                                hasAbsentReplica(shard.primary().id()))
-                        .thenComparingInt(shard -> shard.slots().count()));
+    /**
+     * Returns the shards that can get slots without their data, beginning with those whose primary cannot have been
+     * replaced. The last resort is a new shard on an empty Redis node.
+     */
+    Stream<Shard> heirs() {
+        Comparator<Shard> preference = Comparator.comparing(
+                        (Shard shard) -> hasAbsentReplica(shard.primary().id()))
+                .thenComparingInt(shard -> shard.slots().count());
+        return Stream.concat(
+                shards.stream().sorted(preference),
+                free().stream()
+                        .filter(ShardNode::isBlank)
+                        .map(node -> new Shard(shards.size(), node, Slots.NONE, List.of())));
     }
 
     /** Returns whether a replica of the node with this ID does not answer, so that it may have been promoted unseen. */

@@ -8,7 +8,6 @@ import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Plans who gets the slots for which no Redis node names an owner. Pure. */
 final class UnassignedSlots {
@@ -60,33 +59,52 @@ final class UnassignedSlots {
             return;
         }
         String reason = primaries.isEmpty()
-                ? "the cluster is new, and no node owns slots or holds data"
+                ? "no Redis node owns slots or holds data"
                 : "the slots are unassigned and a shard is missing";
-        List<Slots> parts = ownership.unassigned().split(chosen.size());
-        for (int i = 0; i < chosen.size(); i++) {
-            steps.add(new AddSlots(chosen.get(i), parts.get(i), reason));
+        assign(chosen, reason);
+    }
+
+    private void assign(List<ShardNode> owners, String reason) {
+        List<Slots> parts = ownership.unassigned().split(owners.size());
+        for (int i = 0; i < owners.size(); i++) {
+            steps.add(new AddSlots(owners.get(i), parts.get(i), reason));
         }
     }
 
     private void waitForOwners() {
-        List<ShardNode> missing =
-                view.nodes().stream().filter(node -> !node.isUp()).toList();
-        Optional<ApprovalRequest> approval = ownership
-                .heir()
-                .filter(heir -> ownership.ownedByAbsent().isEmpty())
-                .map(heir -> ApprovalRequests.giveAway(heir, ownership.unassigned(), missing, ownership));
-        if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
-            steps.add(new AddSlots(
-                    ownership.heir().orElseThrow().primary(),
-                    ownership.unassigned(),
-                    approval.get().reason()));
+        Slots slots = ownership.unassigned();
+        if (!ownership.ownedByAbsent().isEmpty()) {
+            report("the other slots have a running owner", List.of());
             return;
         }
+        List<ShardNode> missing =
+                view.nodes().stream().filter(node -> !node.isUp()).toList();
+        if (!ownership.shards().isEmpty()) {
+            Shard heir = ownership.heirs().findFirst().orElseThrow();
+            assignIfApproved(List.of(heir.primary()), ApprovalRequests.giveAway(heir, slots, missing, ownership));
+            return;
+        }
+        List<ShardNode> owners = newPrimaries(List.of());
+        if (owners.isEmpty() || view.unseen(spec).isEmpty()) {
+            report(view.describeWait(spec), List.of());
+        } else {
+            assignIfApproved(owners, ApprovalRequests.startEmpty(owners, view.unseen(spec), ownership));
+        }
+    }
+
+    private void assignIfApproved(List<ShardNode> owners, ApprovalRequest request) {
+        if (request.isTaken(spec.approved())) {
+            assign(owners, request.reason());
+        } else {
+            report(view.describeWait(spec), List.of(request));
+        }
+    }
+
+    private void report(String awaited, List<ApprovalRequest> requests) {
         problems.add(new Problem(
                 Degraded.WAITING_FOR_NODES,
-                "slots " + ownership.unassigned() + " have no known owner; they will be assigned when all "
-                        + spec.pods() + " nodes answer, because one of these nodes may own them",
-                approval.stream().toList()));
+                "slots " + ownership.unassigned() + " have no known owner and are not assigned until " + awaited,
+                requests));
     }
 
     /** A node without a shard holds keys of slots without an owner. */

@@ -31,7 +31,7 @@ final class UnfinishedMigrations {
     /** The two nodes of a step. */
     private record Pair(ShardNode one, ShardNode other) {}
 
-    /** @param complete whether every pod that is wanted answers, and no other may hold what can't be seen */
+    /** @param complete see {@link ShardsView#showsAllData} */
     UnfinishedMigrations(ShardsSpec spec, SlotOwnership ownership, boolean complete) {
         this.spec = spec;
         this.ownership = ownership;
@@ -93,6 +93,16 @@ final class UnfinishedMigrations {
                 spec.largestKeyBytes(),
                 "the migration of these slots has started, and clients cannot find all keys until it finishes")));
         return steps;
+    }
+
+    /** Returns the steps that end the migrations whose target does not answer, whatever the missing pods hold. */
+    Stream<Settle> withoutTarget() {
+        return new UnfinishedMigrations(spec, ownership, true)
+                .steps().stream()
+                        .filter(Settle.class::isInstance)
+                        .map(Settle.class::cast)
+                        .filter(step -> step.owner().migratingSlots().migrating().keySet().stream()
+                                .anyMatch(step.slots()::contains));
     }
 
     private static boolean canMove(ShardNode owner, ShardNode target) {
