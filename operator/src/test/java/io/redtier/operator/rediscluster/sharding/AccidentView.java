@@ -1,6 +1,9 @@
 package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.observation.ClusterObservation;
+import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
@@ -9,14 +12,20 @@ import io.redtier.operator.rediscluster.plan.NodeView.Position;
 import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.PodPlacement;
 import io.redtier.operator.rediscluster.plan.WriteProgress;
+import io.redtier.operator.rediscluster.rollout.RollingSet;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
+import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ClusterNodesEntry.Liveness;
 import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Adds to the view of a {@link ModelCluster} what accidents depend on: partitions, replication IDs and offsets, and the
@@ -37,12 +46,18 @@ final class AccidentView {
         boolean primary;
     }
 
+    /** How often time must pass before a stopped pod is overdue. */
+    static final int GRACE_PERIODS = 2;
+
+    private static final Duration PERIOD = Duration.ofSeconds(30);
     private static final int BYTES_PER_WRITE = 100;
 
     private final Map<ModelServer, Stream> streams = new HashMap<>();
     /** The servers whose cluster_state is ok. */
     private final Set<ModelServer> serving = new HashSet<>();
 
+    private StoppedPods stopped = StoppedPods.NONE;
+    private Instant now = Instant.EPOCH;
     private boolean noticed = true;
     private int lastId;
 
@@ -113,6 +128,7 @@ final class AccidentView {
     /** More than a node timeout has passed. */
     void timePassed(ModelCluster model) {
         noticed = true;
+        now = now.plus(PERIOD);
         serving.clear();
         model.servers.stream()
                 .filter(server -> server.running && new ModelTime(model).reachesMajority(server))
@@ -123,10 +139,38 @@ final class AccidentView {
         return server.running && serving.contains(server);
     }
 
+    /** A frozen process has a negative side, which no client reaches. */
+    boolean acceptsWrites(ModelServer server) {
+        return server.isPrimary() && server.side >= 0 && isServing(server) && !server.diskFull;
+    }
+
+    /** Returns the slots whose owner accepts writes on the side of the operator. */
+    Slots writable(ModelCluster model) {
+        return model.servers.stream()
+                .filter(server -> server.side == 0 && acceptsWrites(server))
+                .map(server -> server.slots)
+                .reduce(Slots.NONE, Slots::and);
+    }
+
+    /** Kubernetes still calls an unreachable pod ready, and the probe has not noticed a full volume yet. */
+    ClusterState state(ModelCluster model, ClusterObservation observation) {
+        Set<String> ready = model.servers.stream()
+                .filter(server -> server.side != 0 || isServing(server))
+                .map(server -> "shop-" + server.ordinal)
+                .collect(Collectors.toSet());
+        return ClusterState.of(
+                Optional.empty(),
+                new Rollout(new RollingUpdate(RollingSet.none(), RollingSet.none()), false, Optional.empty(), false),
+                observation,
+                new ClusterPods(List.of(), 0, List.of(), ready));
+    }
+
     ShardsView of(ModelCluster model) {
-        return new ShardsView(model.view().nodes().stream()
+        ShardsView view = new ShardsView(model.view().nodes().stream()
                 .map(node -> node(node, model.servers.get(node.node().ordinal()), model.spec.persistent()))
                 .toList());
+        stopped = stopped.after(view, now);
+        return new ShardsView(view.nodes(), view.blocked(), stopped.overdue(PERIOD.multipliedBy(GRACE_PERIODS), now));
     }
 
     private ShardNode node(ShardNode node, ModelServer server, boolean persistent) {

@@ -4,17 +4,12 @@ import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.discard.Discard;
 import io.redtier.operator.rediscluster.discard.Histories;
-import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
-import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ShardedObservation;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
-import io.redtier.operator.rediscluster.rollout.RollingSet;
-import io.redtier.operator.rediscluster.rollout.RollingUpdate;
-import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Erase;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
@@ -126,6 +121,11 @@ final class AccidentWorld {
         }
     }
 
+    /** The operator observes the Redis nodes, and carries out no step. */
+    void observe() {
+        detectDiscards(view.of(model));
+    }
+
     void passTime() {
         ledger.notePrimaries(model);
         act("time passes", () -> {
@@ -139,7 +139,7 @@ final class AccidentWorld {
         });
         ledger.notePrimaries(model);
         view.timePassed(model);
-        detectDiscards(view.of(model));
+        observe();
         for (Claim claim : claims) {
             require(
                     claim.slots().without(claim.owner().slots).isEmpty(),
@@ -159,8 +159,8 @@ final class AccidentWorld {
         log.add("clients write");
         for (int sample = 0; sample < ModelCluster.SAMPLES.length; sample++) {
             for (ModelServer owner : model.servers) {
-                if (acceptsWrites(owner) && owner.slots.contains(ModelCluster.SAMPLES[sample])) {
-                    Optional<ModelServer> taker = model.taker(owner, sample).filter(this::acceptsWrites);
+                if (view.acceptsWrites(owner) && owner.slots.contains(ModelCluster.SAMPLES[sample])) {
+                    Optional<ModelServer> taker = model.taker(owner, sample).filter(view::acceptsWrites);
                     if (taker.isPresent()) {
                         ledger.write(model, taker.get(), sample, view.wrote(taker.get()));
                     }
@@ -169,11 +169,6 @@ final class AccidentWorld {
         }
         waivers.forEach(waiver -> ledger.waive(model, waiver));
         view.update(model);
-    }
-
-    /** A frozen process has a negative side, which no client reaches. */
-    private boolean acceptsWrites(ModelServer server) {
-        return server.isPrimary() && server.side >= 0 && view.isServing(server) && !server.diskFull;
     }
 
     void changeSpec(int shards, int replicas) {
@@ -189,12 +184,15 @@ final class AccidentWorld {
                 .flatMap(problem -> problem.approvals().stream())
                 .toList();
         if (!requests.isEmpty()) {
-            ApprovalRequest request = requests.get(random.nextInt(requests.size()));
-            log.add("the user approves: " + request.what());
-            cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, request.id()));
-            approved = Optional.of(request);
+            approve("the user", requests.get(random.nextInt(requests.size())));
         }
         return !requests.isEmpty();
+    }
+
+    void approve(String who, ApprovalRequest request) {
+        log.add(who + " approves: " + request.what());
+        cluster.getMetadata().setAnnotations(Map.of(ClusterSpec.APPROVE, request.id()));
+        approved = Optional.of(request);
     }
 
     /** Approves the start of a primary with incomplete files, as its pod offers; returns whether there was one. */
@@ -220,19 +218,6 @@ final class AccidentWorld {
         return status;
     }
 
-    /** Kubernetes still calls an unreachable pod ready, and the probe has not noticed a full volume yet. */
-    ClusterState state(ClusterObservation observation) {
-        Set<String> ready = model.servers.stream()
-                .filter(server -> server.side != 0 || view.isServing(server))
-                .map(server -> "shop-" + server.ordinal)
-                .collect(Collectors.toSet());
-        return ClusterState.of(
-                Optional.empty(),
-                new Rollout(new RollingUpdate(RollingSet.none(), RollingSet.none()), false, Optional.empty(), false),
-                observation,
-                new ClusterPods(List.of(), 0, List.of(), ready));
-    }
-
     /**
      * Reconciles once, and returns whether there was something to do.
      *
@@ -243,11 +228,8 @@ final class AccidentWorld {
         detectDiscards(nodes);
         status = ShardedObservation.of(cluster, nodes, model.servers.size(), false);
         ClusterObservation observation = status.with(request);
-        if (state(observation).takesWrites()) {
-            Slots writable = model.servers.stream()
-                    .filter(server -> server.side == 0 && acceptsWrites(server))
-                    .map(server -> server.slots)
-                    .reduce(Slots.NONE, Slots::and);
+        if (view.state(model, observation).takesWrites()) {
+            Slots writable = view.writable(model);
             require(writable.count() == Slots.COUNT, "Ready, but writes fail in " + Slots.ALL.without(writable));
         }
         List<Step> steps = observation.plan().steps();
@@ -275,7 +257,16 @@ final class AccidentWorld {
         });
         act(step.describe(), () -> executor.execute(step));
         if (step instanceof MoveSlots move) {
-            ledger.migratedTo(model, ModelSteps.server(model, move.to()), move.slots());
+            ModelServer target = ModelSteps.server(model, move.to());
+            ledger.migratedTo(model, target, move.slots());
+            Slots moved = move.slots().without(move.slots().without(target.slots));
+            for (Claim claim : List.copyOf(claims)) {
+                Slots kept = claim.slots().without(moved);
+                if (!kept.equals(claim.slots())) {
+                    claims.set(claims.indexOf(claim), new Claim(claim.owner(), kept));
+                    claims.add(new Claim(target, claim.slots().without(kept)));
+                }
+            }
         }
         if (used.isPresent() && (step instanceof Takeover || step instanceof AddSlots)) {
             ModelServer owner = ModelSteps.server(

@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.compiler.requests.FailoverRequest;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -92,13 +94,80 @@ final class Accidents {
     }
 
     private void restart(ModelServer server) {
-        if (!servers().contains(server)) {
-            return; // a scale-in has removed the pod
-        }
-        world.fault("shop-" + server.ordinal + " crashes and starts", () -> {
-            crash(server);
-            start(server);
+        ifStillWanted(server, "crashes and starts", pod -> {
+            crash(pod);
+            start(pod);
         });
+    }
+
+    /** Lets clients write, the operator reconcile and time pass, in random order. */
+    void pause() {
+        for (int moments = random.nextInt(6); moments > 0; moments--) {
+            switch (random.nextInt(4)) {
+                case 0 -> world.write();
+                case 1 -> world.reconcile(random.nextInt(3) == 0, Optional.empty());
+                default -> world.passTime();
+            }
+        }
+    }
+
+    /** Changes the number of shards, and kills the operator until it leaves a slot migration unfinished. */
+    void interruptResharding() {
+        world.changeSpec(world.model.spec.shards() == 3 ? 4 : 3, world.model.spec.replicas());
+        for (int i = 0; i < 20 && servers().stream().allMatch(server -> server.migrating.isEmpty()); i++) {
+            world.passTime();
+            world.reconcile(true, Optional.empty());
+        }
+    }
+
+    /** Deletes the pods one by one, as when a node pool stops. Their successors stay Pending. */
+    void shutDown() {
+        for (ModelServer server : shuffled()) {
+            world.observe();
+            ifStillWanted(server, "shuts down", this::evict);
+            pause();
+        }
+    }
+
+    /** Ends all faults, pod by pod, except that some pods stay Pending or are lost with their Kubernetes node. */
+    void healPartly() {
+        world.observe();
+        List<ModelServer> pods = shuffled();
+        int lost = random.nextInt(random.nextInt(3) == 0 ? pods.size() : 3);
+        boolean unreachable = random.nextBoolean();
+        boolean staggered = random.nextBoolean();
+        for (ModelServer pod : pods.subList(0, lost)) {
+            int side = unreachable && random.nextBoolean() ? 2 : 0;
+            ifStillWanted(pod, side == 0 ? "stays Pending" : "stays unreachable", server -> {
+                crash(server);
+                server.side = side;
+            });
+        }
+        for (ModelServer pod : pods.subList(lost, pods.size())) {
+            ifStillWanted(pod, "returns", this::recover);
+            if (staggered) {
+                pause();
+            }
+        }
+    }
+
+    private void evict(ModelServer server) {
+        if (server.side == 0) {
+            world.model.stop(server.ordinal);
+        }
+    }
+
+    /** A scale-in may have removed the pod. */
+    private void ifStillWanted(ModelServer server, String what, Consumer<ModelServer> fault) {
+        if (servers().contains(server)) {
+            world.fault("shop-" + server.ordinal + " " + what, () -> fault.accept(server));
+        }
+    }
+
+    private List<ModelServer> shuffled() {
+        List<ModelServer> pods = new ArrayList<>(servers());
+        Collections.shuffle(pods, random);
+        return pods;
     }
 
     /** Ends all faults. The Redis nodes have not exchanged any message afterwards. */
@@ -130,7 +199,11 @@ final class Accidents {
     private void recover(ModelServer server) {
         server.side = 0;
         server.diskFull = false;
-        start(server);
+        if (server.uid.isEmpty()) {
+            replace(server);
+        } else {
+            start(server);
+        }
     }
 
     private void crash(ModelServer server) {

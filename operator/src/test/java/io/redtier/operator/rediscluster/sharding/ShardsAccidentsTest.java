@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -28,29 +29,74 @@ import org.junit.jupiter.api.Test;
  *   <li>An approved claim on slots is final, unless the approval warned that it may not be.
  *   <li>The RedisCluster becomes healthy, at the latest after the approvals that its status offers.
  *   <li>The RedisCluster is not Ready while writes fail on the side of the operator.
+ *   <li>Writes resume even if some pods do not return; see {@link ProgressCheck}.
  * </ul>
  */
 class ShardsAccidentsTest {
 
     private static final int ROUNDS = 200;
 
+    private final List<String> failures = new ArrayList<>();
+
     @Test
     void noSequenceOfAccidentsLosesConfirmedWritesOrHidesBehindReady() {
-        Long only = Long.getLong("accidents.seed");
-        LongStream seeds =
-                only != null ? LongStream.of(only) : LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 30));
-        List<String> failures = new ArrayList<>();
-        seeds.forEach(seed -> {
-            Random random = new Random(new SplittableRandom(seed).nextLong());
-            AccidentWorld world = new AccidentWorld(cluster(random), random);
-            try {
-                run(world, random);
-            } catch (AssertionError | RuntimeException e) {
-                failures.add("-Daccidents.seed=" + seed + ": " + e);
-                System.out.println("=== " + failures.get(failures.size() - 1) + "\n" + world.history());
-            }
-        });
+        seeds().forEach(seed -> run(seed, (world, random) -> {
+            Accidents accidents = begin(world, random);
+            happen(accidents, 2 + random.nextInt(14));
+            accidents.heal();
+            world.write();
+            recover(world);
+            restartEveryPod(world, accidents, world.model.spec.persistent() && random.nextBoolean());
+            world.checkData();
+        }));
         assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void writesResumeWithoutThePodsThatDoNotReturn() {
+        seeds().forEach(seed -> run(seed, (world, random) -> {
+            // spec.autoRecovery makes a difference only if an approval is needed.
+            if (losePods(world, random, false)) {
+                run(seed, (sameWorld, sameRandom) -> losePods(sameWorld, sameRandom, true));
+            }
+        }));
+        assertThat(failures).isEmpty();
+    }
+
+    /** Returns whether writes needed an approval. The lost pods return at the end, which must not cost any data. */
+    private static boolean losePods(AccidentWorld world, Random random, boolean autoRecovery) {
+        Accidents accidents = begin(world, random);
+        world.note("autoRecovery: " + autoRecovery);
+        happen(accidents, random.nextInt(8));
+        if (world.model.servers.size() < 9 && random.nextInt(4) == 0) {
+            accidents.interruptResharding();
+        }
+        if (random.nextBoolean()) {
+            accidents.shutDown();
+        }
+        accidents.healPartly();
+        boolean approved = new ProgressCheck(world, autoRecovery).run();
+        world.write();
+        accidents.heal();
+        world.write();
+        recover(world);
+        return approved;
+    }
+
+    private static LongStream seeds() {
+        Long only = Long.getLong("accidents.seed");
+        return only != null ? LongStream.of(only) : LongStream.rangeClosed(1, Long.getLong("accidents.seeds", 30));
+    }
+
+    private void run(long seed, BiConsumer<AccidentWorld, Random> scenario) {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        AccidentWorld world = new AccidentWorld(cluster(random), random);
+        try {
+            scenario.accept(world, random);
+        } catch (AssertionError | RuntimeException e) {
+            failures.add("-Daccidents.seed=" + seed + ": " + e);
+            System.out.println("=== " + failures.get(failures.size() - 1) + "\n" + world.history());
+        }
     }
 
     private static RedisCluster cluster(Random random) {
@@ -63,28 +109,21 @@ class ShardsAccidentsTest {
         return cluster;
     }
 
-    private static void run(AccidentWorld world, Random random) {
+    private static Accidents begin(AccidentWorld world, Random random) {
         Accidents accidents = new Accidents(world, random);
         recover(world);
         world.model.servers.forEach(
                 server -> server.machine = random.nextBoolean() ? server.machine : random.nextInt(3));
         world.model.rewritePeriods = List.of(0, 0, 2, 4).get(random.nextInt(4));
         world.note("a first rewrite takes " + world.model.rewritePeriods + " periods");
-        for (int events = 2 + random.nextInt(14); events > 0; events--) {
+        return accidents;
+    }
+
+    private static void happen(Accidents accidents, int events) {
+        for (int i = 0; i < events; i++) {
             accidents.next();
-            for (int moments = random.nextInt(6); moments > 0; moments--) {
-                switch (random.nextInt(4)) {
-                    case 0 -> world.write();
-                    case 1 -> world.reconcile(random.nextInt(3) == 0, Optional.empty());
-                    default -> world.passTime();
-                }
-            }
+            accidents.pause();
         }
-        accidents.heal();
-        world.write();
-        recover(world);
-        restartEveryPod(world, accidents, world.model.spec.persistent() && random.nextBoolean());
-        world.checkData();
     }
 
     private static void restartEveryPod(AccidentWorld world, Accidents accidents, boolean simultaneously) {
@@ -117,7 +156,7 @@ class ShardsAccidentsTest {
         } while (world.reconcile(false, Optional.empty()) || world.busy || world.approve() || world.approveStart());
         ClusterObservation end = world.status();
         world.require(
-                world.state(end).isHealthy(),
+                world.view.state(world.model, end).isHealthy(),
                 "not healthy, and no action is offered: " + end.plan().problems()
                         + end.health().shortcomings());
     }
