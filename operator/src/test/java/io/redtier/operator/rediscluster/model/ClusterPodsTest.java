@@ -62,6 +62,19 @@ class ClusterPodsTest {
     }
 
     @Test
+    void anAbsentPodIsEmptyOnlyIfItsClaimIsKnownToHaveNoVolume() {
+        RedisCluster persistent = withUid(Specs.persistent());
+        List<PersistentVolumeClaim> claims = List.of(
+                claim("data-shop-0").editSpec().withVolumeName("pvc-0").endSpec().build(),
+                claim("data-shop-1").build());
+
+        assertThat(ClusterPods.of(persistent, List.of(set(persistent, 3, "uid")), List.of(), claims, pod -> "a")
+                        .data())
+                .extracting(PodRef::unused)
+                .containsExactly(false, true, false);
+    }
+
+    @Test
     void aPodWhoseClaimHasNoVolumeHasNeverRun() {
         RedisCluster sentinel = withUid(Specs.sentinel());
         List<Pod> pods = pods(sentinel, 3);

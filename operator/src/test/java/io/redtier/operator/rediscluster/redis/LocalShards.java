@@ -19,8 +19,10 @@ import io.redtier.operator.rediscluster.sharding.ShardsSpec;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,12 +39,17 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 /** Real nodes, and the planner and the executor that work on them, without Kubernetes. */
 public final class LocalShards implements AutoCloseable {
 
+    private static final Duration GRACE = Duration.ofHours(1);
+
     public final RedisCluster cluster;
     public final LocalPods pods;
     public final List<KeptKeys> kept = new CopyOnWriteArrayList<>();
     public final ClusterCredentials credentials;
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
-    private final TopologyObserver observer = new TopologyObserver(new ClusterMemory(), connections, Clock.systemUTC());
+    private volatile Duration skipped = Duration.ZERO;
+    private final InstantSource time = () -> Instant.now().plus(skipped);
+    private final TopologyObserver observer =
+            new TopologyObserver(new ClusterMemory(), connections, time.withZone(ZoneOffset.UTC));
     public final StepExecutor executor = new StepExecutor(connections);
 
     /** Three shards without replicas that are formed; in {@code directory} is nothing of others. */
@@ -119,7 +126,14 @@ public final class LocalShards implements AutoCloseable {
     }
 
     public ShardsView view() {
-        return observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false));
+        ShardsView view =
+                observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false));
+        return new ShardsView(view.nodes(), view.blocked(), observer.overduePods(credentials.clusterUid(), view, GRACE));
+    }
+
+    /** Ends the grace period of the pods that did not run at the last observation. */
+    void skipGracePeriod() {
+        skipped = skipped.plus(GRACE);
     }
 
     public ShardNode node(String pod) {
