@@ -197,6 +197,7 @@ final class FailoverPlanner {
                             + " CLUSTER FORGET " + id
                             + " on every node"));
         } else if (view.showsAllData(spec)) {
+            steps.addAll(UnfinishedMigrations.keepImports(ownership, id, slots));
             steps.add(forget(
                     id,
                     "no pod is this node or can hold a copy of its data: slots " + slots
@@ -217,6 +218,7 @@ final class FailoverPlanner {
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             ShardNode owner = heir.orElseThrow().primary();
             String reason = approval.get().reason();
+            steps.addAll(UnfinishedMigrations.keepImports(ownership, id, slots));
             formerOwners(heir.get(), id, slots).forEach(former -> steps.add(new Forget(List.of(owner), former, reason)));
             steps.add(forget(id, reason));
             steps.add(new AddSlots(owner, slots, reason));

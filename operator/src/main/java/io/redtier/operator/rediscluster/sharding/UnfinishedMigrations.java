@@ -141,6 +141,31 @@ final class UnfinishedMigrations {
         pairs.computeIfAbsent(new Pair(one, other), pair -> new TreeSet<>()).add(slot);
     }
 
+    /**
+     * Returns the steps that keep the keys which were already imported from a lost owner. Forgetting that owner would
+     * remove their marks and hide them, so the marks name another primary until the slots have a new owner.
+     */
+    static List<Step> keepImports(SlotOwnership ownership, String lostId, Slots lost) {
+        List<ShardNode> primaries =
+                ownership.up().filter(node -> node.primaryId().isEmpty()).toList();
+        List<Step> steps = new ArrayList<>();
+        for (ShardNode target : primaries) {
+            Slots slots = Slots.of(target.migratingSlots().importing().entrySet().stream()
+                    .filter(mark -> mark.getValue().equals(lostId) && lost.contains(mark.getKey()))
+                    .map(Map.Entry::getKey)
+                    .toList());
+            primaries.stream()
+                    .filter(other -> !slots.isEmpty() && other != target && target.knowsAddressOf(other))
+                    .findFirst()
+                    .ifPresent(other -> steps.add(new Settle(
+                            other,
+                            slots,
+                            List.of(target),
+                            "the source of the migration is lost, and " + target.pod() + " keeps the imported keys")));
+        }
+        return steps;
+    }
+
     /** Ids of the nodes that the marks name: forgetting a node removes its marks. */
     static Set<String> peerIds(SlotOwnership ownership) {
         return ownership

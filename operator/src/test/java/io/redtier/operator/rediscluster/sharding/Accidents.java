@@ -153,8 +153,25 @@ final class Accidents {
 
     private void evict(ModelServer server) {
         if (server.side == 0) {
+            passOnMigrations(server);
             world.model.stop(server.ordinal);
         }
+    }
+
+    /** As in hand-over.sh, the successor of a deleted primary continues its migrations. */
+    private void passOnMigrations(ModelServer primary) {
+        servers().stream()
+                .filter(replica -> !primary.migrating.isEmpty() && world.model.isInSync(replica, primary))
+                .filter(new ModelTime(world.model)::reachesMajority)
+                .findFirst()
+                .ifPresent(successor -> {
+                    successor.table.put(primary.id, primary.row());
+                    new ModelTime(world.model).takeOver(successor);
+                    successor.migrating.putAll(primary.migrating);
+                    primary.slots = Slots.NONE;
+                    primary.table.put(successor.id, successor.row());
+                    primary.follow(successor);
+                });
     }
 
     /** A scale-in may have removed the pod. */

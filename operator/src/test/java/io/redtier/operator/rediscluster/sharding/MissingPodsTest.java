@@ -83,6 +83,23 @@ class MissingPodsTest {
         assertThat(owner.migrating).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0,true", "2,true", "0,false", "2,false"})
+    void keysThatWereImportedFromALostPrimaryAreServed(int target, boolean persistent) {
+        ModelCluster model = ShardsApprovalTest.formed(0, persistent);
+        int sample = 12;
+        model.servers.get(target).importing.put(ModelCluster.SAMPLES[sample], model.servers.get(1).id);
+        model.servers.get(target).data[sample] = 7;
+        model.stop(1);
+
+        Plan plan = reconcile(model, State.STOPPED, MINUTE);
+        if (persistent) {
+            reconcile(model.as(ShardsApprovalTest.spec(0, true, onlyRequest(plan).id())), State.STOPPED, MINUTE);
+        }
+
+        assertThat(model.served(sample)).isEqualTo(7);
+    }
+
     @Test
     void aPrimaryThatHasMissedAFailoverCanGetTheLostSlots() {
         ModelCluster model = ShardsApprovalTest.formed(0, true);
