@@ -47,10 +47,22 @@ expect_undisturbed() {
     expect_keys "$name" 200
   done
   expect "the pod templates" "$(templates)" "$revisions"
+  expect "budgets per Redis pod" "$(budgets_per_pod)" 1
   has_same_processes || untrue "Redis was restarted"
 }
 
 protected_pods() { field pods '.items[?(@.metadata.annotations.karpenter\.sh/do-not-disrupt=="true")].metadata.name'; }
+
+# budgets_per_pod: prints the distinct numbers of PodDisruptionBudgets that select a Redis pod.
+budgets_per_pod() {
+  k get pods,pdb --selector redtier.io/component=redis --output json | jq -er '
+    def selects($labels):
+      all(.matchLabels | to_entries[]; $labels[.key] == .value)
+      and all(.matchExpressions[]?; $labels[.key] as $value | any(.values[]; . == $value) == (.operator == "In"));
+    [.items[] | select(.kind == "PodDisruptionBudget").spec.selector] as $selectors
+    | [.items[] | select(.kind == "Pod").metadata.labels as $labels | $selectors | map(select(selects($labels))) | length]
+    | unique | map(tostring) | join(" ")'
+}
 
 expect_failover() {
   fail_over shop

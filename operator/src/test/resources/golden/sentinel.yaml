@@ -382,6 +382,12 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
+    matchExpressions:
+    - key: "redtier.io/disruption-budget"
+      operator: "NotIn"
+      values:
+      - "in-sync"
+      - "unready"
     matchLabels:
       redtier.io/cluster: "shop"
       redtier.io/component: "redis"

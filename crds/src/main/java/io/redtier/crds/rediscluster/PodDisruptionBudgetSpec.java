@@ -12,6 +12,7 @@ public class PodDisruptionBudgetSpec {
 
     @JsonPropertyDescription(
             "Managed: the operator manages one PodDisruptionBudget for the Redis pods and one for the sentinels. "
+                    + "While a Redis pod cannot return, temporary budgets let node drains continue. "
                     + "None: no PodDisruptionBudget is created. Default: Managed.")
     @Default("Managed")
     private DisruptionBudgetMode mode;

@@ -184,6 +184,7 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 features::upgradeMinorVersion,
                 rollout::reportFleetPlace,
                 features::followSource,
+                resources::unblockDrains,
                 plan::execute,
                 nodes::listenToSentinels,
                 status::writeStatus);

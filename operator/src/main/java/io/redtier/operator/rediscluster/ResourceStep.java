@@ -6,6 +6,7 @@ import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.drain.DrainStep;
 import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts;
 import io.redtier.operator.rediscluster.fleet.FleetMember;
@@ -51,6 +52,7 @@ public final class ResourceStep {
     private final RejectedPods rejected;
     private final CertificateDelivery certificates;
     private final AccessRestrictions access;
+    private final DrainStep drains;
 
     ResourceStep(
             ClusterMemory memory,
@@ -66,6 +68,7 @@ public final class ResourceStep {
         this.volumes = new VolumeExpansion(memory, clock);
         this.notes = new VolumeAnnotations(clock);
         this.loads = new LoadingPods(memory, clock);
+        this.drains = new DrainStep(memory, clock);
         this.applied = new AppliedInputs(memory, clock);
     }
 
@@ -84,6 +87,12 @@ public final class ResourceStep {
         } else {
             access.applyWhileBlocked(pass.cluster, pass.context);
             LiveMetadata.protect(pass.cluster, pass.context);
+        }
+    }
+
+    void unblockDrains(Reconciliation pass) {
+        if (!pass.isPaused()) {
+            drains.update(pass.cluster, pass.state.observation(), pass.context).ifPresent(pass::repeatWithin);
         }
     }
 

@@ -50,7 +50,12 @@ final class Adoptable {
             Deployment.class,
             List.of(ClusterNames::external, ClusterNames::relay),
             PodDisruptionBudget.class,
-            List.of(ClusterNames::primary, ClusterNames::sentinel, ClusterNames::external),
+            List.of(
+                    ClusterNames::primary,
+                    ClusterNames::sentinel,
+                    ClusterNames::external,
+                    cluster -> ClusterNames.temporaryBudget(cluster, Labels.IN_SYNC),
+                    cluster -> ClusterNames.temporaryBudget(cluster, Labels.UNREADY)),
             NetworkPolicy.class,
             List.of(ClusterNames::networkPolicy, ClusterNames::external, ClusterNames::relay));
 

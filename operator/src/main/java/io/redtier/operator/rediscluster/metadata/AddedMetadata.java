@@ -69,6 +69,13 @@ public record AddedMetadata(Map<String, String> labels, Map<String, String> anno
         return new AddedMetadata(labels, all);
     }
 
+    /** Returns a copy with this label, or without it if {@code value} is null. */
+    AddedMetadata withLabel(String key, String value) {
+        Map<String, String> all = copy(labels);
+        all.compute(key, (same, previous) -> value);
+        return new AddedMetadata(all, annotations);
+    }
+
     /** Returns a copy without these keys. */
     AddedMetadata without(Set<String> labelKeys, Set<String> annotationKeys) {
         Map<String, String> keptLabels = copy(labels);

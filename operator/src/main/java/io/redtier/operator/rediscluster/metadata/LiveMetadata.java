@@ -44,6 +44,22 @@ public final class LiveMetadata {
         context.getSecondaryResourcesAsStream(Pod.class).forEach(pod -> send(pod, protection(cluster, pod), context));
     }
 
+    /**
+     * Returns a JSON merge patch that sets {@link Labels#BUDGET} on this version of a pod, or removes the label if {@code value}
+     * is null. The label is recorded as added, so that an older operator removes it after a rollback. Pure.
+     */
+    public static String budgetPatch(Pod pod, String value) {
+        ObjectMeta metadata = pod.getMetadata();
+        ObjectNode patch = json(AddedMetadata.recordedIn(metadata)
+                .withLabel(Labels.BUDGET, value)
+                .patch(metadata, NOTHING));
+        patch.withObjectProperty("metadata")
+                .put("resourceVersion", metadata.getResourceVersion())
+                .withObjectProperty("labels")
+                .put(Labels.BUDGET, value);
+        return patch.toString();
+    }
+
     private static void send(
             HasMetadata object, Map<String, Map<String, String>> patch, Context<RedisCluster> context) {
         if (patch.isEmpty()) {
@@ -54,7 +70,7 @@ public final class LiveMetadata {
                     .resources(object.getClass())
                     .inNamespace(object.getMetadata().getNamespace())
                     .withName(object.getMetadata().getName())
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), json(patch));
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), json(patch).toString());
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 LOG.warnf(
@@ -65,11 +81,11 @@ public final class LiveMetadata {
     }
 
     /** Keeps null values, which the Kubernetes client's serializer would leave out. */
-    private static String json(Map<String, Map<String, String>> patch) {
+    private static ObjectNode json(Map<String, Map<String, String>> patch) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = root.putObject("metadata");
         patch.forEach((field, changes) -> changes.forEach(metadata.putObject(field)::put));
-        return root.toString();
+        return root;
     }
 
     /** Returns the {@code metadata} of a JSON merge patch for {@code object}; empty if it needs none. Pure. */
@@ -88,7 +104,9 @@ public final class LiveMetadata {
         }
         String component = metadata.getLabels().get(Labels.COMPONENT);
         return Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component)
-                ? ofPod(cluster, component).patch(metadata, AddedMetadata.ofPodTemplate(cluster))
+                ? ofPod(cluster, component)
+                        .withLabel(Labels.BUDGET, metadata.getLabels().get(Labels.BUDGET))
+                        .patch(metadata, AddedMetadata.ofPodTemplate(cluster))
                 : Map.of();
     }
 

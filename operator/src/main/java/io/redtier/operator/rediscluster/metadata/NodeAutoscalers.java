@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.metadata;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.redtier.crds.rediscluster.AutoRecoverySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -33,20 +34,41 @@ public final class NodeAutoscalers {
     }
 
     /**
-     * Returns the annotations of a Redis or sentinel pod. A Redis pod is evictable only if its data is on a persistent volume
-     * and a replica can take over, or if the user has released it.
+     * Returns the annotations of a Redis or sentinel pod. A Redis pod is evictable only if a replica can take over and its
+     * data is persistent or may be lost, or if the user has released it.
      */
     static Map<String, String> annotations(RedisCluster cluster, String component) {
         if (component.equals(Labels.SENTINEL)
                 || (ClusterSpec.isPersistent(cluster) && cluster.getSpec().getReplicas() > 0)) {
             return Map.of(SAFE_VOLUMES, RUN_VOLUME);
         }
+        if (isReplicatedCache(cluster) && !isProtectedByUser(cluster)) {
+            return Map.of(SAFE_VOLUMES, RUN_VOLUME + "," + ClusterNames.DATA_VOLUME);
+        }
         return isReleased(cluster) ? Map.of() : Map.of(DO_NOT_DISRUPT, "true");
+    }
+
+    /** Only the PodDisruptionBudgets keep an autoscaler from evicting all copies together, or the last one. */
+    private static boolean isReplicatedCache(RedisCluster cluster) {
+        return AutoRecoverySpec.isEnabledIn(cluster.getSpec())
+                && cluster.getSpec().getReplicas() > 0
+                && ClusterSpec.managesDisruptionBudgets(cluster);
+    }
+
+    /** Returns whether the user's annotations keep the Cluster Autoscaler from discarding the volumes. */
+    private static boolean isProtectedByUser(RedisCluster cluster) {
+        Map<String, String> given = AddedMetadata.ofPodTemplate(cluster)
+                .withDefaults(AddedMetadata.of(cluster).annotations())
+                .annotations();
+        return "false".equals(given.get(SAFE_TO_EVICT)) || (given.containsKey(SAFE_VOLUMES) && !releases(cluster, given));
     }
 
     /** Returns whether {@code spec.podTemplate} lets the Cluster Autoscaler discard Redtier's {@code emptyDir} volumes. */
     private static boolean isReleased(RedisCluster cluster) {
-        Map<String, String> given = AddedMetadata.ofPodTemplate(cluster).annotations();
+        return releases(cluster, AddedMetadata.ofPodTemplate(cluster).annotations());
+    }
+
+    private static boolean releases(RedisCluster cluster, Map<String, String> given) {
         List<String> volumes = List.of(given.getOrDefault(SAFE_VOLUMES, "").split(","));
         return "true".equals(given.get(SAFE_TO_EVICT))
                 || (volumes.contains(RUN_VOLUME)

@@ -55,6 +55,11 @@ public final class ClusterNames {
         return sentinel(cluster) + "-nodes";
     }
 
+    /** Returns the name of a temporary PodDisruptionBudget. The dot keeps it apart from those of other RedisClusters. */
+    public static String temporaryBudget(RedisCluster cluster, String label) {
+        return primary(cluster) + "." + label;
+    }
+
     /** Service and Deployment that lead clients in from outside, and the Secret with what those clients need. */
     public static String external(RedisCluster cluster) {
         return primary(cluster) + "-external";

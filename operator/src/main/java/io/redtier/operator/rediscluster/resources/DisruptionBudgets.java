@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
@@ -9,13 +10,17 @@ import io.redtier.crds.rediscluster.SentinelSpec;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import java.util.List;
 
 /** The PodDisruptionBudgets of a RedisCluster. */
 public final class DisruptionBudgets {
 
     private DisruptionBudgets() {}
 
-    /** PodDisruptionBudget of the data pods: one at a time. */
+    /**
+     * PodDisruptionBudget of the Redis pods: one at a time. Kubernetes expects all pods of the StatefulSet, so a pod that has
+     * moved to a temporary budget counts as unavailable, and the pods that remain here cannot be evicted.
+     */
     @KubernetesDependent
     public static class RedisDisruptionBudget extends SpecifiedResource<PodDisruptionBudget> {
 
@@ -24,7 +29,12 @@ public final class DisruptionBudgets {
         }
 
         public static PodDisruptionBudget desired(RedisCluster cluster) {
-            return budget(cluster, ClusterNames.primary(cluster), Labels.REDIS, 1);
+            PodDisruptionBudget budget = budget(cluster, ClusterNames.primary(cluster), Labels.REDIS, 1);
+            budget.getSpec()
+                    .getSelector()
+                    .setMatchExpressions(List.of(new LabelSelectorRequirement(
+                            Labels.BUDGET, "NotIn", List.of(Labels.IN_SYNC, Labels.UNREADY))));
+            return budget;
         }
     }
 

@@ -9,7 +9,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.redtier.crds.rediscluster.AutoRecoverySpec;
 import io.redtier.crds.rediscluster.CommonMetadata;
+import io.redtier.crds.rediscluster.DisruptionBudgetMode;
 import io.redtier.crds.rediscluster.PodTemplate;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveMetadataTest {
 
@@ -141,6 +144,47 @@ class LiveMetadataTest {
     }
 
     @Test
+    void autoRecoveryReleasesRunningPodsThatHaveReplicasAndBudgets() {
+        Pod pod = pod(Labels.REDIS);
+        Map<String, String> guarded = annotations(cluster, pod);
+        pod.getMetadata().setAnnotations(guarded);
+        enableAutoRecovery();
+        pod.getMetadata().setAnnotations(annotations(cluster, pod));
+        assertThat(pod.getMetadata().getAnnotations()).containsEntry(EVICTABLE, "run,data").doesNotContainKey(PROTECTED);
+
+        cluster.getSpec().setReplicas(0);
+        assertThat(annotations(cluster, pod)).isEqualTo(guarded);
+        cluster.getSpec().setReplicas(1);
+        cluster.getSpec().getPodDisruptionBudget().setMode(DisruptionBudgetMode.None);
+        assertThat(annotations(cluster, pod)).isEqualTo(guarded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {EVICTABLE + ": run", "cluster-autoscaler.kubernetes.io/safe-to-evict: 'false'"})
+    void theUsersProtectionWinsOverAutoRecovery(String entry) {
+        enableAutoRecovery();
+        common("annotations: {" + entry + "}");
+        assertThat(annotations(cluster, pod(Labels.REDIS))).containsKey(PROTECTED).doesNotContainValue("run,data");
+
+        common("{}");
+        podAnnotations(cluster, entry);
+        assertThat(annotations(cluster, pod(Labels.REDIS))).containsKey(PROTECTED).doesNotContainValue("run,data");
+    }
+
+    @Test
+    void theBudgetLabelStaysAndIsRecordedSoThatAnOlderOperatorRemovesIt() {
+        common("labels: {team: shop}");
+        Pod pod = pod(Labels.REDIS);
+        pod.getMetadata().setAnnotations(annotations(cluster, pod));
+        ObjectMeta patch = Serialization.unmarshal(LiveMetadata.budgetPatch(pod, Labels.IN_SYNC), Pod.class).getMetadata();
+        assertThat(patch.getAnnotations()).isEqualTo(Map.of("redtier.io/added-labels", Labels.BUDGET + ",team"));
+
+        pod.getMetadata().getLabels().putAll(patch.getLabels());
+        pod.getMetadata().getAnnotations().putAll(patch.getAnnotations());
+        assertThat(LiveMetadata.patch(cluster, pod)).isEmpty();
+    }
+
+    @Test
     void theUsersOwnAnnotationForKarpenterWins() {
         common("annotations: {" + PROTECTED + ": 1h}");
         assertThat(annotations(cluster, pod(Labels.REDIS))).containsEntry(PROTECTED, "1h");
@@ -196,6 +240,10 @@ class LiveMetadataTest {
     private static void podAnnotations(RedisCluster cluster, String entry) {
         cluster.getSpec()
                 .setPodTemplate(Serialization.unmarshal("metadata: {annotations: {" + entry + "}}", PodTemplate.class));
+    }
+
+    private void enableAutoRecovery() {
+        cluster.getSpec().setAutoRecovery(Serialization.unmarshal("enabled: true", AutoRecoverySpec.class));
     }
 
     private void common(String yaml) {
