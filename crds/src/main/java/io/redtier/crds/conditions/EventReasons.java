@@ -59,6 +59,9 @@ public interface EventReasons {
                 "UsersChanged",
                 "ACL users were created, changed or deleted, or restored after a change on a running pod. An ExternalRedis also gets this Event.");
         EventReason PASSWORDS_ROTATED = normal("PasswordsRotated", "The operator rotated passwords.");
+        EventReason PASSWORDS_REPLACED = warning(
+                "PasswordsReplaced",
+                "The operator replaced passwords whose Secrets were deleted. The previous passwords work during the overlap.");
         EventReason CONNECTIONS_CLOSED = normal(
                 "ConnectionsClosed",
                 "The previous passwords have expired, and the operator closed their users' connections.");

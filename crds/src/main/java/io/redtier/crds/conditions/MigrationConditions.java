@@ -72,7 +72,7 @@ public interface MigrationConditions {
                 "The ExternalRedis lacks the opt-in label. The relay is stopped, and the copy is kept.");
         Reason SECRET_MISSING = TYPE.warning(
                 "SecretMissing",
-                "A Secret of the ExternalRedis is missing, incomplete, or lacks the opt-in label. A running relay keeps its credentials.");
+                "A Secret of the ExternalRedis is missing, incomplete, or lacks the opt-in label, or generated Secrets are lost. A running relay keeps its credentials.");
         Reason NAME_TAKEN = TYPE.warning("NameTaken", "Another object has a name that the relay needs.");
         Reason APPLY_REFUSED = TYPE.warning("ApplyRefused", "The API server rejected an object of the relay.");
         Reason PAUSED = TYPE.problem("Paused", "`spec.paused` is set, and there is no relay.");

@@ -220,6 +220,10 @@ public interface RedisClusterConditions {
         Reason NAME_TAKEN = TYPE.warning("NameTaken", "An unrelated object has a name that the RedisCluster needs.")
                 .stalls();
         Reason SECRET_MISSING = TYPE.warning("SecretMissing", "The password Secret or its key does not exist.");
+        Reason SECRETS_LOST = TYPE.warning(
+                        "SecretsLost",
+                        "Generated Secrets were deleted, and only the running pods still have their content.")
+                .stalls();
         Reason SECRET_NOT_ALLOWED = TYPE.warning(
                         "SecretNotAllowed", "A referenced Secret lacks the label `redtier.io/use=allowed`.")
                 .stalls();
