@@ -53,6 +53,7 @@ class WorkflowInputsTest {
                         "ExternalHost.isNode",
                         "OwnedResource.workingCopy",
                         "Passwords.given",
+                        "Passwords.of",
                         "UserReconciliation.files",
                         // Tracked.
                         "AppliedInputs.track",

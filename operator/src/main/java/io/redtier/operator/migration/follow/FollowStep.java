@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.MigrationConditions.SourceCompatible;
 import io.redtier.crds.conditions.MigrationConditions.SourceFollowing;
+import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -213,6 +214,11 @@ public final class FollowStep {
                 throw e;
             }
             relays.restrict(cluster, records.get().shards(), context);
+            if (state.error().filter(error -> error.reason() == ConfigurationApplied.SECRETS_LOST).isPresent()) {
+                throw new FollowException(
+                        SourceFollowing.SECRET_MISSING,
+                        "the relay keeps its credentials while generated Secrets are lost; see the condition ConfigurationApplied");
+            }
             // The checks wait for a source that is gone, which would delay a forced promotion.
             Optional<SourceCheck> check =
                     isStarted() && cluster.getSpec().getSource().getPromote() != null && status.getCopiedAt() != null

@@ -11,6 +11,7 @@ import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.PasswordConsent;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the password of a RedisCluster. Stateless. */
 public final class Passwords {
@@ -22,6 +23,7 @@ public final class Passwords {
     public static final String USERNAME_KEY = "username";
 
     private static final String GIVEN = "redtier.given-password";
+    private static final String REMEMBERED = "redtier.remembered-password";
 
     private Passwords() {}
 
@@ -96,9 +98,22 @@ public final class Passwords {
                 : given(context);
         return current.or(() -> owned(ClusterNames.usersSecret(cluster), context)
                         .flatMap(secret -> PasswordEntry.read(secret, DEFAULT_USER)))
-                .or(() -> owned(ClusterNames.bindingSecret(cluster), context)
-                        .filter(secret -> administrator(cluster).equals(userIn(secret)))
-                        .flatMap(Passwords::read));
+                .or(() -> inBindings(cluster, administrator(cluster), context))
+                .or(() -> context.managedWorkflowAndDependentResourceContext().get(REMEMBERED, String.class));
+    }
+
+    /** Sets the password that {@link #of} returns in this reconciliation if no Secret has one. */
+    public static void fallBackTo(String password, Context<RedisCluster> context) {
+        context.managedWorkflowAndDependentResourceContext().put(REMEMBERED, password);
+    }
+
+    /** Returns the password of a user from the binding Secret, or from that for external clients. */
+    public static Optional<String> inBindings(RedisCluster cluster, String user, Context<RedisCluster> context) {
+        return Stream.of(ClusterNames.bindingSecret(cluster), ClusterNames.external(cluster))
+                .flatMap(name -> owned(name, context).stream())
+                .filter(secret -> user.equals(userIn(secret)))
+                .flatMap(secret -> read(secret).stream())
+                .findFirst();
     }
 
     /** Gives the Secret of the default user's password another one; only where the operator makes it. */

@@ -106,12 +106,20 @@ public final class ObservationStep {
             Optional<NodeAnswers> recent,
             Context<RedisCluster> context) {
         // What the nodes hold says how many of them may go, and what they make of a change whether it goes on.
-        return observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, recent, context);
+        Observed seen = observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, recent, context);
+        users.keepLostPasswords(cluster, seen.pods(), seen.config().readings(), context);
+        return seen;
     }
 
     /** The same for an operator that does not act yet: whatever takes long the first time is done then. */
     public void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
-        observe(cluster, false, false, MaintenanceWindow.ALWAYS, Optional.empty(), context);
+        try {
+            observe(cluster, false, false, MaintenanceWindow.ALWAYS, Optional.empty(), context);
+        } finally {
+            // The leader may store other values, so these must never stand in for a deleted Secret.
+            users.forget(cluster);
+            certificates.forget(cluster);
+        }
     }
 
     private Observed observe(
@@ -121,8 +129,7 @@ public final class ObservationStep {
             MaintenanceWindow window,
             Optional<NodeAnswers> recent,
             Context<RedisCluster> context) {
-        Optional<BlockingError> certificate = certificates.prepare(cluster, acts, context);
-        Optional<BlockingError> error = validation.error(cluster, certificate, context);
+        Optional<BlockingError> error = validation.error(cluster, acts, context);
         users.prepare(cluster, acts, error.isPresent(), context);
         TlsMove tls =
                 NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
@@ -197,11 +204,13 @@ public final class ObservationStep {
     }
 
     private static Transport transport(RedisCluster cluster, TlsMove tls, Context<RedisCluster> context) {
+        String host = ClusterNames.host(cluster, ClusterNames.primary(cluster));
         return Certificates.files(context)
                 .filter(files -> tls.on() || tls.since().isPresent())
                 .map(files -> Transport.tls(
-                        files.trusted(), ClusterNames.host(cluster, ClusterNames.primary(cluster)), files.identity()))
+                        files.trusted(), host, files.identity()))
                 .map(secure -> tls.since().isPresent() ? secure.orPlain() : secure)
-                .orElse(Transport.PLAIN);
+                // Without the CA, the handshake fails. A plain connection would send the passwords unencrypted.
+                .orElseGet(() -> tls.on() ? Transport.tls("", host, "") : Transport.PLAIN);
     }
 }

@@ -47,7 +47,7 @@ public final class PodSpecs {
     public static final String LAST_WORDS = "FallbackToLogsOnError";
 
     private static final String CONFIG_PATH = "/etc/redtier/config";
-    private static final String AUTH_PATH = "/etc/redtier/auth";
+    public static final String AUTH_PATH = "/etc/redtier/auth";
     private static final String USERS_PATH = "/etc/redtier/users";
     private static final String RUN_PATH = "/run/redtier";
 

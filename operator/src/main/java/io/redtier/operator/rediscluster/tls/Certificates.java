@@ -13,10 +13,8 @@ import io.redtier.operator.network.ClusterDomain;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
-import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalHost;
-import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -24,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -176,26 +173,19 @@ public class Certificates {
                 .orElse("no");
     }
 
-    private Optional<TlsFiles> present(RedisCluster cluster, Context<RedisCluster> context) {
-        // Whoever deletes one of the Secrets gets it back as it was.
-        Optional<TlsFiles> last =
-                Optional.ofNullable(made.get(cluster.getMetadata().getUid()));
-        return TlsFiles.read(
-                        data(ClusterNames.certificateSecret(cluster), cluster, context),
-                        data(ClusterNames.sentinelCertificateSecret(cluster), cluster, context),
-                        data(ClusterNames.authoritySecret(cluster), cluster, context))
-                .map(found -> last.filter(files -> found.authorities().isEmpty())
-                        .map(files -> found.withIssuer(files.authorities(), files.client()))
-                        .orElse(found))
-                .or(() -> last);
+    /** Returns whether the certificates that pods have mounted can be restored, or replaced with trusted ones. */
+    public boolean areRecoverable(RedisCluster cluster, Context<RedisCluster> context) {
+        return present(cluster, context).isPresent() || StoredCertificates.canBeReissued(cluster, context);
     }
 
-    private static Map<String, String> data(String secret, RedisCluster cluster, Context<RedisCluster> context) {
-        return Passwords.owned(secret, context)
-                .filter(found ->
-                        found.hasOwnerReferenceFor(cluster.getMetadata().getUid()))
-                .map(Secret::getData)
-                .orElse(Map.of());
+    /** Drops the remembered certificates. */
+    public void forget(RedisCluster cluster) {
+        made.remove(cluster.getMetadata().getUid());
+    }
+
+    private Optional<TlsFiles> present(RedisCluster cluster, Context<RedisCluster> context) {
+        return StoredCertificates.read(
+                cluster, Optional.ofNullable(made.get(cluster.getMetadata().getUid())), context);
     }
 
     private TlsFiles own(RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
@@ -206,7 +196,7 @@ public class Certificates {
                 .orElse("");
         // Clients trust it, also where somebody has deleted the certificates that it signed.
         Optional<Authorities> present = before.flatMap(TlsFiles::authorities)
-                .or(() -> Authorities.read(data(ClusterNames.authoritySecret(cluster), cluster, context)));
+                .or(() -> StoredCertificates.authorities(cluster, context));
         Authorities authorities = Authorities.current(
                 present,
                 name,

@@ -18,9 +18,12 @@ import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The passwords that the operator makes for one RedisCluster. What was made once is kept here, too: whoever deletes a
@@ -28,6 +31,7 @@ import java.util.TreeMap;
  */
 final class GeneratedPasswords {
 
+    private final ReplacedPasswords replaced = new ReplacedPasswords();
     private InternalPasswords internal;
     private String client;
     private PasswordRotation rotation;
@@ -46,21 +50,92 @@ final class GeneratedPasswords {
         return rotation;
     }
 
+    /** Returns the hashes of the rotated or lost passwords that are still valid, by user. */
+    Map<String, String> previous() {
+        Map<String, String> all = new TreeMap<>(rotation.previous());
+        all.putAll(replaced.hashes());
+        return all;
+    }
+
+    /** Returns the entry {@link ReplacedPasswords#KEY} of the users' Secret. */
+    Optional<String> replaced() {
+        return replaced.text();
+    }
+
     /** Reads them from their Secrets, and makes those that are missing. */
     void read(RedisCluster cluster, Context<RedisCluster> context) {
         Secret users =
                 Passwords.owned(ClusterNames.usersSecret(cluster), context).orElse(null);
+        for (Owner owner : Owner.values()) {
+            if (internal == null && PasswordEntry.read(users, owner.key()).isEmpty()) {
+                replaced.markGenerated(owner.user());
+            }
+        }
         internal = InternalPasswords.completed(users, internal);
         client = Passwords.owned(ClusterNames.clientSecret(cluster), context)
                 .flatMap(secret -> PasswordEntry.read(secret, ClusterNames.PASSWORD_KEY))
                 .filter(PasswordEntry::isUsable)
-                .or(() -> Optional.ofNullable(client))
-                .orElseGet(RandomPassword::next);
+                .or(() -> Optional.ofNullable(client).filter(any -> !replaced.isGenerated(ClientUser.NAME)))
+                .or(() -> Passwords.inBindings(cluster, ClientUser.NAME, context))
+                .orElse(client);
+        if (client == null) {
+            client = RandomPassword.next();
+            replaced.markGenerated(ClientUser.NAME);
+        }
         rotation = PasswordEntry.read(users, PasswordRotation.KEY)
                 .map(PasswordRotation::parse)
                 .or(() -> Optional.ofNullable(rotation))
                 // What is written on a new RedisCluster asks for nothing.
                 .orElseGet(() -> PasswordRotation.none(users == null ? PasswordRotation.asked(cluster) : ""));
+        replaced.read(users, rotation);
+    }
+
+    /**
+     * Keeps the lost passwords that Redis still accepts valid for the overlap.
+     *
+     * @param acl the lines of ACL LIST of all Redis nodes that have answered
+     * @return the message of the Event; empty if no password was lost
+     */
+    Optional<String> keepLost(RedisCluster cluster, List<String> acl, Instant time) {
+        if (replaced.isSettled()) {
+            return Optional.empty();
+        }
+        Instant now = time.truncatedTo(ChronoUnit.SECONDS);
+        Map<String, String> current = hashes();
+        if (ClusterSpec.isSharded(cluster)) {
+            current.remove(Owner.REPLICATION.user()); // each shard has its own key
+        }
+        Set<String> users = replaced.compare(acl, current, now);
+        if (users.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean ofApps = users.contains(ClientUser.NAME);
+        String secrets = users.stream()
+                .map(user -> user.equals(ClientUser.NAME)
+                        ? ClusterNames.clientSecret(cluster)
+                        : ClusterNames.usersSecret(cluster))
+                .distinct()
+                .collect(Collectors.joining(" and the Secret "));
+        return Optional.of("the passwords in the Secret " + secrets
+                + " were lost and have been replaced; the previous passwords work for new connections until "
+                + now.plus(overlap(cluster))
+                + (ofApps ? ". Before then, restart the apps that read their binding Secret only at startup" : ""));
+    }
+
+    private Map<String, String> hashes() {
+        Map<String, String> hashes = new TreeMap<>();
+        for (Owner owner : Owner.values()) {
+            hashes.put(owner.user(), AclUser.hash(internal.of(owner)));
+        }
+        hashes.put(ClientUser.NAME, AclUser.hash(client));
+        return hashes;
+    }
+
+    private static Duration overlap(RedisCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().getAuth().getRotation())
+                .map(RotationSpec::getOverlap)
+                .map(Durations::parse)
+                .orElse(PasswordRotation.USUAL_OVERLAP);
     }
 
     /** Records in the last rotation that its connections were closed. */
@@ -84,25 +159,27 @@ final class GeneratedPasswords {
             Instant time,
             Context<RedisCluster> context) {
         Instant now = time.truncatedTo(ChronoUnit.SECONDS);
-        Optional<RotationSpec> spec =
-                Optional.ofNullable(cluster.getSpec().getAuth().getRotation());
-        Duration overlap =
-                spec.map(RotationSpec::getOverlap).map(Durations::parse).orElse(PasswordRotation.USUAL_OVERLAP);
+        Duration overlap = overlap(cluster);
+        if (!blocked) { // otherwise, the new passwords may not be in any Secret yet
+            replaced.expire(overlap, now);
+        }
+        // A rotation ends the overlap of lost passwords, so a scheduled rotation waits.
+        Optional<Duration> every = Optional.ofNullable(cluster.getSpec().getAuth().getRotation())
+                .filter(any -> replaced.isSettled())
+                .map(RotationSpec::getEvery)
+                .map(Durations::parse);
         rotation = rotation.after(overlap, now);
         if (rotation.previous().isEmpty()) {
             internal = internal.withoutFormer();
         }
         String asked = PasswordRotation.asked(cluster);
         Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());
-        if (blocked || !rotation.isDue(asked, spec.map(RotationSpec::getEvery).map(Durations::parse), created, now)) {
+        if (blocked || !rotation.isDue(asked, every, created, now)) {
             return Optional.empty();
         }
-        Map<String, String> previous = new TreeMap<>();
-        for (Owner owner : Owner.values()) {
-            previous.put(owner.user(), AclUser.hash(internal.of(owner)));
-        }
-        previous.put(ClientUser.NAME, AclUser.hash(client));
+        Map<String, String> previous = hashes();
         previous.put(Passwords.administrator(cluster), AclUser.hash(defaultPassword));
+        replaced.clear();
         internal = internal.rotated();
         client = RandomPassword.next();
         rotation = new PasswordRotation(Optional.of(now), asked, previous);

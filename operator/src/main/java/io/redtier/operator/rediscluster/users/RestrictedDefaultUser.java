@@ -1,13 +1,16 @@
 package io.redtier.operator.rediscluster.users;
 
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The user default of {@code spec.auth.defaultUser: Client}: a second name for the user for apps. Pure. */
+/** The user default of {@code spec.auth.defaultUser: Client}: a second name for the user for apps. Stateless. */
 final class RestrictedDefaultUser {
 
     private static final Pattern LINE = Pattern.compile("(?m)^user default on #([0-9a-f]{64}) ");
@@ -26,6 +29,18 @@ final class RestrictedDefaultUser {
                 .orElseThrow();
         return new AclUser(Passwords.DEFAULT_USER, hash, client.rules())
                 .accepting(hash.equals(client.passwordHash()) ? null : client.passwordHash());
+    }
+
+    /** Returns the first password hash of the user default; empty if that user is the administrator. */
+    static Optional<String> hash(
+            RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
+        if (!ClusterSpec.restrictsDefaultUser(cluster)) {
+            return Optional.empty();
+        }
+        Optional<String> provided = cluster.getSpec().getAuth().getPasswordSecretRef() == null
+                ? Optional.empty()
+                : Passwords.given(context).map(AclUser::hash).or(() -> hashIn(before));
+        return Optional.of(provided.orElse(client.passwordHash()));
     }
 
     /** Returns the first password hash in a configuration file, so that apps can log in while their Secret is missing. */

@@ -74,6 +74,7 @@ public class UserReconciliation {
      * @param defaultPassword of the default user, to be remembered; empty while that is not known
      * @param rotation the last one
      * @param deniesDumps the default of {@link DumpCommands}
+     * @param replaced the record of {@link ReplacedPasswords}
      */
     public record Files(
             InternalPasswords passwords,
@@ -82,7 +83,8 @@ public class UserReconciliation {
             String clientPassword,
             Optional<String> defaultPassword,
             PasswordRotation rotation,
-            boolean deniesDumps) {
+            boolean deniesDumps,
+            Optional<String> replaced) {
 
         @Override
         public String toString() {
@@ -138,6 +140,29 @@ public class UserReconciliation {
                     .rotate(cluster, defaultPassword.get(), blocked, clock.instant(), context)
                     .ifPresent(message -> recorder.record(cluster, ClusterEvent.PASSWORDS_ROTATED, message));
         }
+        render(cluster, state, defaultPassword, context);
+    }
+
+    /** Keeps lost passwords valid for an overlap. Call this before any Secret or user is written. */
+    public void keepLostPasswords(
+            RedisCluster cluster, ClusterPods pods, ObservedNodeConfig readings, Context<RedisCluster> context) {
+        List<String> acl = pods.data().stream()
+                .flatMap(pod -> readings.users(pod.name()).orElse(List.of()).stream())
+                .toList();
+        state(cluster).passwords.keepLost(cluster, acl, clock.instant()).ifPresent(message -> {
+            recorder.record(cluster, ClusterEvent.PASSWORDS_REPLACED, message);
+            render(cluster, state(cluster), files(context).defaultPassword(), context);
+        });
+    }
+
+    /** Drops the remembered passwords. */
+    public void forget(RedisCluster cluster) {
+        states.remove(cluster.getMetadata().getUid());
+    }
+
+    private void render(
+            RedisCluster cluster, State state, Optional<String> defaultPassword, Context<RedisCluster> context) {
+        Secret own = Passwords.owned(ClusterNames.usersSecret(cluster), context).orElse(null);
         SpecUsers given = SpecUsers.read(cluster, name -> secrets.get(cluster, name));
         if (!given.problems().isEmpty()) {
             secrets.forget(cluster);
@@ -152,8 +177,8 @@ public class UserReconciliation {
                 Stream.concat(Stream.of(client), WorkloadSecrets.users(cluster, state.passwords.rotation(), context))
                         .toList(),
                 defaultPassword.map(AclUser::hash).orElse(""),
-                state.passwords.rotation().previous(),
-                restrictedHash(cluster, client, before, context),
+                state.passwords.previous(),
+                RestrictedDefaultUser.hash(cluster, client, before, context),
                 state.dumps.areAllowed(cluster.getSpec().getAuth()));
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         state.memory.keep(pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()));
@@ -170,20 +195,10 @@ public class UserReconciliation {
                 state.passwords.client(),
                 defaultPassword,
                 state.passwords.rotation(),
-                state.dumps.areDeniedByDefault());
+                state.dumps.areDeniedByDefault(),
+                state.passwords.replaced());
         context.managedWorkflowAndDependentResourceContext().put(FILES, files);
         context.managedWorkflowAndDependentResourceContext().put(PLAN, plan);
-    }
-
-    private static Optional<String> restrictedHash(
-            RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
-        if (!ClusterSpec.restrictsDefaultUser(cluster)) {
-            return Optional.empty();
-        }
-        Optional<String> provided = cluster.getSpec().getAuth().getPasswordSecretRef() == null
-                ? Optional.empty()
-                : Passwords.given(context).map(AclUser::hash).or(() -> RestrictedDefaultUser.hashIn(before));
-        return Optional.of(provided.orElse(client.passwordHash()));
     }
 
     /** What {@link #prepare} has found, for a RedisCluster that asks for a password. */

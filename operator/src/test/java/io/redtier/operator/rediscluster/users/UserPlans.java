@@ -49,6 +49,6 @@ public final class UserPlans {
                 CLIENT_PASSWORD,
                 Optional.of("secret"),
                 PasswordRotation.none(""),
-                false);
+                false, Optional.empty());
     }
 }

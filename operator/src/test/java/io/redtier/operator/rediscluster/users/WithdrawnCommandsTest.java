@@ -77,6 +77,6 @@ class WithdrawnCommandsTest {
                         "app",
                         Optional.empty(),
                         PasswordRotation.none(""),
-                        deniesDumps));
+                        deniesDumps, Optional.empty()));
     }
 }
