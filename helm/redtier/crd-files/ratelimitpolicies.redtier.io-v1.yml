@@ -1318,6 +1318,23 @@ spec:
                   startTime:
                     type: string
                 type: object
+              recoveryPurges:
+                items:
+                  properties:
+                    caches:
+                      items:
+                        type: string
+                      type: array
+                    cluster:
+                      type: string
+                    keptCaches:
+                      items:
+                        type: string
+                      type: array
+                    recoveryTime:
+                      type: string
+                  type: object
+                type: array
               revision:
                 type: string
               subjectUsage:
@@ -2724,9 +2741,8 @@ spec:
                   responses to requests with cookies, and the policy does not specify
                   whether they should), ValuesNotCached (applications report values
                   or keys that they cannot cache), Suspended (spec.suspend is true)
-                  and CachesNotEmptied (the purge requested with the annotation redtier.io/empty
-                  cannot be performed). The API reference lists all conditions and
-                  their reasons.'
+                  and CachesNotEmptied (a requested or automatic purge cannot be performed).
+                  The API reference lists all conditions and their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -3257,6 +3273,31 @@ spec:
                       3339).
                     type: string
                 type: object
+              recoveryPurges:
+                description: The purge of a CachePolicy's caches after the last automatic
+                  recovery of each RedisCluster.
+                items:
+                  properties:
+                    caches:
+                      description: Names of the purged caches. Instances stop serving
+                        the purged values within one second.
+                      items:
+                        type: string
+                      type: array
+                    cluster:
+                      description: The RedisCluster, as namespace/name.
+                      type: string
+                    keptCaches:
+                      description: Names of the caches that were not purged, because
+                        they can hold the only copy of their values.
+                      items:
+                        type: string
+                      type: array
+                    recoveryTime:
+                      description: The status.lastRecovery.completionTime of the RedisCluster.
+                      type: string
+                  type: object
+                type: array
               revision:
                 description: Revision of the first policy document that contains the
                   current version of this policy. If the policy selects several workloads,

@@ -321,6 +321,28 @@ spec:
                     false; remove them, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !(has(self.defaultUser)
                     || has(self.allowRestore))'
+              autoRecovery:
+                properties:
+                  after:
+                    default: 1m
+                    maxLength: 28
+                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: use a duration from 10s to 24h, such as 1m; with a
+                        shorter time, an ordinary pod restart can lose data
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        >= duration('10s') && duration(self) <= duration('24h')
+                  enabled:
+                    default: true
+                    type: boolean
+                type: object
               autoscaling:
                 properties:
                   cpuPercent:
@@ -2507,6 +2529,25 @@ spec:
                 type: string
               lastPrimaryIp:
                 type: string
+              lastRecovery:
+                properties:
+                  allows:
+                    type: string
+                  completionTime:
+                    type: string
+                  discards:
+                    type: string
+                  id:
+                    type: string
+                  kind:
+                    type: string
+                  reason:
+                    type: string
+                  slots:
+                    type: string
+                  time:
+                    type: string
+                type: object
               nodes:
                 items:
                   properties:
@@ -3244,6 +3285,37 @@ spec:
                     false; remove them, or set enabled: true'
                   rule: '!has(self.enabled) || self.enabled || !(has(self.defaultUser)
                     || has(self.allowRestore))'
+              autoRecovery:
+                description: 'Prefers availability to data, for caches. When writes
+                  have been impossible for some time, the operator approves the step
+                  that restores them with the best reachable copy, which can lose
+                  data. Changing it restarts no pod. Default: the operator waits for
+                  a person''s approval.'
+                properties:
+                  after:
+                    default: 1m
+                    description: 'How long writes must have been impossible before
+                      the operator acts. From 10s to 24h. Default: 1m.'
+                    maxLength: 28
+                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: use a duration from 10s to 24h, such as 1m; with a
+                        shorter time, an ordinary pod restart can lose data
+                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
+                        are not a unit; use %dh''.format([int(self.replace(''d'',
+                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                        : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        >= duration('10s') && duration(self) <= duration('24h')
+                  enabled:
+                    default: true
+                    description: 'Whether automatic recovery is enabled. Default:
+                      true.'
+                    type: boolean
+                type: object
               autoscaling:
                 description: 'Scales the number of shards or replicas based on memory
                   usage, CPU usage and operations per second. Default: no autoscaling.'
@@ -4510,8 +4582,9 @@ spec:
                   mode:
                     default: Managed
                     description: 'Managed: the operator manages one PodDisruptionBudget
-                      for the Redis pods and one for the sentinels. None: no PodDisruptionBudget
-                      is created. Default: Managed.'
+                      for the Redis pods and one for the sentinels. While a Redis
+                      pod cannot return, temporary budgets let node drains continue.
+                      None: no PodDisruptionBudget is created. Default: Managed.'
                     enum:
                     - Managed
                     - None
@@ -6081,6 +6154,40 @@ spec:
                   sentinels report a different address, another Redis node has been
                   the primary since then.
                 type: string
+              lastRecovery:
+                description: The last approval that the operator granted because of
+                  spec.autoRecovery.
+                properties:
+                  allows:
+                    description: What the approval allowed.
+                    type: string
+                  completionTime:
+                    description: When the recovered primary or slots accepted writes
+                      again, in RFC 3339 format. Absent until then.
+                    type: string
+                  discards:
+                    description: The data that the step discarded, or may have discarded.
+                    type: string
+                  id:
+                    description: The ID of the approval.
+                    type: string
+                  kind:
+                    description: 'The kind of step: ElectPrimary, ConfirmPrimary,
+                      TakeOverSlots or AssignEmptySlots.'
+                    type: string
+                  reason:
+                    description: 'Why the step needed an approval: AmbiguousPrimary,
+                      WaitingForNodes or PrimaryUnconfirmed.'
+                    type: string
+                  slots:
+                    description: The recovered slots, including those of earlier approvals
+                      in the same outage. Only in Cluster mode.
+                    type: string
+                  time:
+                    description: When the operator granted the approval, in RFC 3339
+                      format.
+                    type: string
+                type: object
               nodes:
                 description: The Redis nodes, as last observed.
                 items:
