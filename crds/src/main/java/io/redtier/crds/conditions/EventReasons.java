@@ -78,8 +78,9 @@ public interface EventReasons {
         EventReason POLICY_PUBLISHED =
                 normal("PolicyPublished", "The operator published a new policy document for a workload.");
         EventReason POLICY_ENFORCED = normal("PolicyEnforced", "All instances have loaded the policy.");
-        EventReason CACHES_EMPTIED =
-                normal("CachesEmptied", "Caches were purged as requested with `redtier.io/empty`, or after an automatic recovery.");
+        EventReason CACHES_EMPTIED = normal(
+                "CachesEmptied",
+                "Caches were purged as requested with `redtier.io/empty`, or after an automatic recovery.");
         EventReason QUOTA_RESET =
                 normal("QuotaReset", "The usage of a subject was reset as requested with `redtier.io/quota`.");
         EventReason DEAD_LETTERS_RETRIED =
@@ -102,8 +103,9 @@ public interface EventReasons {
                 "Jobs or write-behind changes remain in the previous Redis. They are processed when a policy with the same `keyPrefix` references that Redis again.");
         EventReason POLICY_REJECTED = warning("PolicyRejected", "The policy is not accepted.");
         EventReason POLICY_CONFLICT = warning("PolicyConflict", "The policy conflicts with another policy.");
-        EventReason UNSAFE_EVICTION =
-                warning("UnsafeEviction", "The policy is accepted, but has a warning, for example that Redis can evict or lose its keys.");
+        EventReason UNSAFE_EVICTION = warning(
+                "UnsafeEviction",
+                "The policy is accepted, but has a warning, for example that Redis can evict or lose its keys.");
         EventReason REDIS_KEY_LEFT = warning(
                 "RedisKeyLeft",
                 "The operator could not delete the policy document's key from Redis and stopped retrying.");

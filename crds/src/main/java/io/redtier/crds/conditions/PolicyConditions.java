@@ -176,7 +176,8 @@ public interface PolicyConditions {
 
     interface CachesNotEmptied {
         ConditionType TYPE = badIfTrue(
-                "CachesNotEmptied", "Present while the purge requested with `redtier.io/empty`, or the purge after an automatic recovery, cannot be performed.");
+                "CachesNotEmptied",
+                "Present while the purge requested with `redtier.io/empty`, or the purge after an automatic recovery, cannot be performed.");
         Reason NOT_ACCEPTED =
                 TYPE.problem("NotAccepted", "No cache of the policy is active; see the condition `Accepted`.");
         Reason UNKNOWN_CACHE =

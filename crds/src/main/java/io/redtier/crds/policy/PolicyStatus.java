@@ -68,7 +68,8 @@ public class PolicyStatus {
     @JsonPropertyDescription("The last cache purge requested with the annotation redtier.io/empty on a CachePolicy.")
     private EmptiedStatus emptied;
 
-    @JsonPropertyDescription("The purge of a CachePolicy's caches after the last automatic recovery of each RedisCluster.")
+    @JsonPropertyDescription(
+            "The purge of a CachePolicy's caches after the last automatic recovery of each RedisCluster.")
     private List<RecoveryPurgeStatus> recoveryPurges;
 
     @JsonPropertyDescription(

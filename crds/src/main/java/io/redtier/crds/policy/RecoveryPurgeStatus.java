@@ -19,6 +19,7 @@ public class RecoveryPurgeStatus {
     @JsonPropertyDescription("Names of the purged caches. Instances stop serving the purged values within one second.")
     private List<String> caches;
 
-    @JsonPropertyDescription("Names of the caches that were not purged, because they can hold the only copy of their values.")
+    @JsonPropertyDescription(
+            "Names of the caches that were not purged, because they can hold the only copy of their values.")
     private List<String> keptCaches;
 }

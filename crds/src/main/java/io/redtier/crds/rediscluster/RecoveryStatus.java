@@ -18,7 +18,8 @@ public class RecoveryStatus {
     @JsonPropertyDescription("The kind of step: ElectPrimary, ConfirmPrimary, TakeOverSlots or AssignEmptySlots.")
     private String kind;
 
-    @JsonPropertyDescription("Why the step needed an approval: AmbiguousPrimary, WaitingForNodes or PrimaryUnconfirmed.")
+    @JsonPropertyDescription(
+            "Why the step needed an approval: AmbiguousPrimary, WaitingForNodes or PrimaryUnconfirmed.")
     private String reason;
 
     @JsonPropertyDescription("What the approval allowed.")
@@ -27,8 +28,8 @@ public class RecoveryStatus {
     @JsonPropertyDescription("The data that the step discarded, or may have discarded.")
     private String discards;
 
-    @JsonPropertyDescription("The recovered slots, including those of earlier approvals in the same outage. Only in"
-            + " Cluster mode.")
+    @JsonPropertyDescription(
+            "The recovered slots, including those of earlier approvals in the same outage. Only in" + " Cluster mode.")
     private String slots;
 
     @JsonPropertyDescription(

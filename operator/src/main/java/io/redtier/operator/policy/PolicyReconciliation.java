@@ -93,8 +93,10 @@ public class PolicyReconciliation {
         PolicyStatus status = publication.status(policy, targets, before, clock.instant());
         CachePurge.Outcome emptied = emptying.emptyIfRequested(policy, targets, before);
         RecoveryPurge.Outcome recovered = recoveryPurge.run(policy, targets, before);
-        recovered.purged().forEach((cluster, caches) ->
-                reporter.purged(object, caches, "after the automatic recovery of " + cluster.described()));
+        recovered
+                .purged()
+                .forEach((cluster, caches) ->
+                        reporter.purged(object, caches, "after the automatic recovery of " + cluster.described()));
         show(emptied, recovered, policy, before, status);
         Optional<Duration> again = Stream.concat(
                         Stream.of(emptied.again(), recovered.again(), publication.crdCheck(policy)),
@@ -118,18 +120,28 @@ public class PolicyReconciliation {
         reporter.changed(
                 object, policy.id(), warnings, before == null ? null : before.getConditions(), status.getConditions());
         if (emptied.isNew()) {
-            reporter.purged(object, emptied.emptied().getCaches(),
-                    "as requested by " + PurgeRequest.ANNOTATION + "=" + emptied.emptied().getRequest());
+            reporter.purged(
+                    object,
+                    emptied.emptied().getCaches(),
+                    "as requested by " + PurgeRequest.ANNOTATION + "="
+                            + emptied.emptied().getRequest());
         }
         return new Outcome(status.equals(before) ? Optional.empty() : Optional.of(status), next);
     }
 
-    private void show(CachePurge.Outcome emptied, RecoveryPurge.Outcome recovered, Policy policy, PolicyStatus before, PolicyStatus status) {
+    private void show(
+            CachePurge.Outcome emptied,
+            RecoveryPurge.Outcome recovered,
+            Policy policy,
+            PolicyStatus before,
+            PolicyStatus status) {
         status.setEmptied(emptied.emptied());
         status.setRecoveryPurges(recovered.records());
         status.setUsage(usage.status(policy, before));
         List<StatusCondition> more = Stream.of(
-                        emptied.trouble().or(recovered::trouble), SuspendedCaches.resuming(policy, before, status), usage.condition(policy))
+                        emptied.trouble().or(recovered::trouble),
+                        SuspendedCaches.resuming(policy, before, status),
+                        usage.condition(policy))
                 .flatMap(Optional::stream)
                 .toList();
         status.setConditions(joined(

@@ -1,6 +1,7 @@
 package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.compiler.rules.Generations;
@@ -55,7 +56,11 @@ class RecoveryPurgeMockTest {
         objects.redisCluster("platform", "redis", "noeviction", "from: All", "{mode: AppendOnly, size: 1Gi}");
         objects.secret("platform", "redis");
         objects.shop("tenant");
-        objects.cachePolicy("tenant", "catalog", "{name: redis, namespace: platform}", "tenant:",
+        objects.cachePolicy(
+                "tenant",
+                "catalog",
+                "{name: redis, namespace: platform}",
+                "tenant:",
                 "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}},"
                         + " sessions: {ttl: 1h, onRedisFailure: {mode: Fail}}, views: {ttl: 1h, strategy: WriteBehind}}");
         PolicyDocument document = world.published("tenant");
@@ -63,13 +68,18 @@ class RecoveryPurgeMockTest {
                 .setAutoRecovery(Serialization.unmarshal("enabled: true", AutoRecoverySpec.class)));
         world.eventually("the warning", () -> assertThat(world.condition("tenant", "catalog", "Accepted", "Accepted"))
                 .contains("warning: ", "spec.caches.sessions", "spec.autoRecovery"));
-        try (Redtier app = LocalApp.start(world, document, binding); Jedis redis = world.redis().connect()) {
+        try (Redtier app = LocalApp.start(world, document, binding);
+                Jedis redis = world.redis().connect()) {
             Cache<Integer> products = app.cache("products", Integer.class);
             products.invalidateAll();
             products.get("1", key -> 1);
             assertThat(products.get("1", key -> 2).value()).isEqualTo(1);
             // An older copy has an earlier generation of the cache and of the document.
-            redis.mset(KeySchema.generationKey("tenant:", "products"), "1", KeySchema.generationCopyKey("tenant:", "products"), "1");
+            redis.mset(
+                    KeySchema.generationKey("tenant:", "products"),
+                    "1",
+                    KeySchema.generationCopyKey("tenant:", "products"),
+                    "1");
             redis.set(KeySchema.policyKey(document.workload()), Generations.json(document.withGeneration(1)));
 
             RecoveryPurgeStatus purge = awaitPurge("tenant", recover("platform"), "products");
@@ -79,8 +89,14 @@ class RecoveryPurgeMockTest {
             assertThat(generation("tenant", "sessions")).isNull();
             assertThat(generation("tenant", "views")).isNull();
             assertThat(world.published("tenant")).isEqualTo(document);
-            world.eventually("the value is loaded again", () -> assertThat(products.get("1", key -> 3).value()).isEqualTo(3));
-            world.event("tenant", "catalog", "CachesEmptied", "products, after the automatic recovery of RedisCluster platform/redis");
+            world.eventually(
+                    "the value is loaded again",
+                    () -> assertThat(products.get("1", key -> 3).value()).isEqualTo(3));
+            world.event(
+                    "tenant",
+                    "catalog",
+                    "CachesEmptied",
+                    "products, after the automatic recovery of RedisCluster platform/redis");
         }
     }
 
@@ -88,8 +104,13 @@ class RecoveryPurgeMockTest {
     void eachRecoveryPurgesOnceAcrossRestartsAndOnAFullRedis() {
         world.objects().shop("once");
         world.objects().redisCluster("once", "other", "noeviction", "");
-        world.objects().cachePolicy("once", "catalog", "{name: redis}", "once:",
-                "caches: {products: {ttl: 1h}, prices: {ttl: 1h, clusterRef: {name: other}}}");
+        world.objects()
+                .cachePolicy(
+                        "once",
+                        "catalog",
+                        "{name: redis}",
+                        "once:",
+                        "caches: {products: {ttl: 1h}, prices: {ttl: 1h, clusterRef: {name: other}}}");
         world.published("once");
         report("once", null);
         request("once", "prices/1");
@@ -134,7 +155,8 @@ class RecoveryPurgeMockTest {
             awaitPurge("retry", recovery, "prices", "products");
             assertThat(generation("retry", "prices")).isNotNull();
             assertThat(generation("retry", "products")).isEqualTo(products);
-            assertThat(Conditions.find(status("retry").getConditions(), "CachesNotEmptied")).isEmpty();
+            assertThat(Conditions.find(status("retry").getConditions(), "CachesNotEmptied"))
+                    .isEmpty();
         }
     }
 
@@ -152,7 +174,8 @@ class RecoveryPurgeMockTest {
             first = generation("denied", "products");
             String prices = generation("denied", "prices");
             annotate("denied", "prices/1");
-            world.eventually("another reconciliation", () -> assertThat(generation("denied", "prices")).isNotEqualTo(prices));
+            world.eventually("another reconciliation", () -> assertThat(generation("denied", "prices"))
+                    .isNotEqualTo(prices));
             assertThat(status("denied")).matches(status -> status == null || status.getRecoveryPurges() == null);
         } finally {
             world.deny(null);
@@ -213,10 +236,16 @@ class RecoveryPurgeMockTest {
     }
 
     private Resource<CachePolicy> policy(String namespace) {
-        return world.client().resources(CachePolicy.class).inNamespace(namespace).withName("catalog");
+        return world.client()
+                .resources(CachePolicy.class)
+                .inNamespace(namespace)
+                .withName("catalog");
     }
 
     private Resource<RedisCluster> cluster(String namespace) {
-        return world.client().resources(RedisCluster.class).inNamespace(namespace).withName("redis");
+        return world.client()
+                .resources(RedisCluster.class)
+                .inNamespace(namespace)
+                .withName("redis");
     }
 }

@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
@@ -51,8 +50,12 @@ class AutoRecoveryIT {
             String primary = shop.status().getCurrentPrimary();
 
             whileFrozen(shop, List.of("shop-sentinel-1", "shop-sentinel-2", primary), () -> {
-                await("the status mentions the field").atMost(ClusterUnderTest.PATIENCE).until(() ->
-                        shop.condition("Degraded").orElseThrow().getMessage().contains("spec.autoRecovery"));
+                await("the status mentions the field")
+                        .atMost(ClusterUnderTest.PATIENCE)
+                        .until(() -> shop.condition("Degraded")
+                                .orElseThrow()
+                                .getMessage()
+                                .contains("spec.autoRecovery"));
                 assertThat(shop.status().getLastRecovery()).isNull();
 
                 shop.apply(spec + RECOVERY);
@@ -83,13 +86,15 @@ class AutoRecoveryIT {
                     .filter(node -> node.getRole() == NodeRole.Primary)
                     .limit(2)
                     .toList();
-            Slots slots = Slots.parseAll(lost.get(0).getSlots() + "," + lost.get(1).getSlots());
+            Slots slots =
+                    Slots.parseAll(lost.get(0).getSlots() + "," + lost.get(1).getSlots());
 
             whileFrozen(shop, lost.stream().map(NodeStatus::getPod).toList(), () -> {
                 RecoveryStatus record = awaitRecovery(shop);
                 assertThat(record.getKind()).isEqualTo("TakeOverSlots");
                 // The first takeover restores the majority, so Redis may elect the second replica.
-                assertThat(record.getSlots()).isIn(lost.get(0).getSlots(), lost.get(1).getSlots(), slots.toString());
+                assertThat(record.getSlots())
+                        .isIn(lost.get(0).getSlots(), lost.get(1).getSlots(), slots.toString());
             });
 
             shop.awaitHealthy();
@@ -114,6 +119,8 @@ class AutoRecoveryIT {
     }
 
     private static List<String> uids(ClusterUnderTest shop) {
-        return shop.pods(Labels.REDIS).stream().map(pod -> pod.getMetadata().getUid()).toList();
+        return shop.pods(Labels.REDIS).stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .toList();
     }
 }

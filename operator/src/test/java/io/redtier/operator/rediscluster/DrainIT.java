@@ -64,7 +64,8 @@ class DrainIT {
 
             uncordon();
             shop.awaitHealthy();
-            awaitEvictable(shop, Stream.concat(primaries.stream(), replicas.stream()).toList());
+            awaitEvictable(
+                    shop, Stream.concat(primaries.stream(), replicas.stream()).toList());
             await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.client()
                             .resources(PodDisruptionBudget.class)
                             .inNamespace(shop.namespace())
@@ -109,12 +110,13 @@ class DrainIT {
     }
 
     private static void awaitEvictable(ClusterUnderTest shop, List<String> expected) {
-        await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        shop.pods(Labels.REDIS).stream()
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(shop.pods(Labels.REDIS).stream()
                                 .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
                                 .map(pod -> pod.getMetadata().getName())
                                 .filter(pod -> tryEviction(shop, pod, true)))
-                .containsExactlyInAnyOrderElementsOf(expected));
+                        .containsExactlyInAnyOrderElementsOf(expected));
     }
 
     private static void evict(ClusterUnderTest shop, String pod) {
@@ -124,7 +126,8 @@ class DrainIT {
     private static boolean tryEviction(ClusterUnderTest shop, String pod, boolean dryRun) {
         // The client would repeat a rejected eviction for a long time.
         return shop.client()
-                .newClient(new RequestConfigBuilder(shop.client().getConfiguration().getRequestConfig())
+                .newClient(new RequestConfigBuilder(
+                                shop.client().getConfiguration().getRequestConfig())
                         .withRequestRetryBackoffLimit(0)
                         .build())
                 .adapt(KubernetesClient.class)
@@ -137,13 +140,17 @@ class DrainIT {
                         .withNamespace(shop.namespace())
                         .endMetadata()
                         .withDeleteOptions(new DeleteOptionsBuilder()
-                        .withDryRun(dryRun ? List.of("All") : List.of())
-                        .build())
+                                .withDryRun(dryRun ? List.of("All") : List.of())
+                                .build())
                         .build());
     }
 
     private void setUnschedulable(boolean value) {
-        kubernetes.client().nodes().resources().forEach(node -> node.patch(
-                PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"unschedulable\": " + value + "}}"));
+        kubernetes
+                .client()
+                .nodes()
+                .resources()
+                .forEach(node -> node.patch(
+                        PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"unschedulable\": " + value + "}}"));
     }
 }

@@ -114,7 +114,8 @@ class LostSecretsIT {
             List<String> commands = commands(shop);
             assertThat(commands).hasSize(secrets + 1);
             shell.run("if " + commands.get(0).replace("exec shop-", "exec absent-") + "; then exit 1; fi");
-            assertThat(shop.client().secrets().inNamespace(namespace).list().getItems()).isEmpty();
+            assertThat(shop.client().secrets().inNamespace(namespace).list().getItems())
+                    .isEmpty();
             awaitReply(shop, before, redis -> redis.get("key"), "value");
 
             commands.subList(0, secrets).forEach(shell::run);
@@ -144,7 +145,8 @@ class LostSecretsIT {
 
     private static List<String> commands(ClusterUnderTest shop) {
         shop.awaitCondition("ConfigurationApplied", "False", "SecretsLost");
-        return COMMAND.matcher(shop.condition("ConfigurationApplied").orElseThrow().getMessage())
+        return COMMAND.matcher(
+                        shop.condition("ConfigurationApplied").orElseThrow().getMessage())
                 .results()
                 .map(match -> match.group(1))
                 .toList();
@@ -155,7 +157,9 @@ class LostSecretsIT {
             ClusterUnderTest shop, Map<String, String> binding, Function<Jedis, String> command, String reply) {
         TlsClient client = new TlsClient(binding);
         String identity = binding.getOrDefault("tls.crt", "") + binding.getOrDefault("tls.key", "");
-        JedisClientConfig config = binding.containsKey("tls") ? client.by(new NodeSocketFactory(() -> binding.get("ca.crt"), () -> identity, binding.get("host"))) : client.withoutTls();
+        JedisClientConfig config = binding.containsKey("tls")
+                ? client.by(new NodeSocketFactory(() -> binding.get("ca.crt"), () -> identity, binding.get("host")))
+                : client.withoutTls();
         await("a Redis node replies " + reply)
                 .atMost(ClusterUnderTest.PATIENCE)
                 .until(() -> shop.pods(Labels.REDIS).stream().anyMatch(pod -> {
@@ -168,6 +172,8 @@ class LostSecretsIT {
     }
 
     private static Set<String> redisPods(ClusterUnderTest shop) {
-        return shop.pods(Labels.REDIS).stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        return shop.pods(Labels.REDIS).stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
     }
 }

@@ -139,8 +139,8 @@ final class PurgeCommand extends ClusterCommand {
     }
 
     private static Optional<Condition> trouble(JsonNode policy) {
-        return CachesNotEmptied.TYPE.findIn(
-                StatusReader.read(policy, PolicyStatus.class).getConditions())
+        return CachesNotEmptied.TYPE
+                .findIn(StatusReader.read(policy, PolicyStatus.class).getConditions())
                 .filter(condition -> !CachesNotEmptied.RECOVERY_PURGE_FAILED.matches(condition));
     }
 }

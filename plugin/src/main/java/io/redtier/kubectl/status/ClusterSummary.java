@@ -88,12 +88,14 @@ public record ClusterSummary(
 
     /** Returns the last reported values, without the claim that the RedisCluster is ready. */
     public ClusterSummary asOutdated(String why) {
-        return new ClusterSummary(namespace, name, mode, null, false, version, shards, source, plan, waiting, lastRecovery, why);
+        return new ClusterSummary(
+                namespace, name, mode, null, false, version, shards, source, plan, waiting, lastRecovery, why);
     }
 
     ClusterSummary withWarnings(List<Waiting> warnings) {
         List<Waiting> all = Stream.concat(waiting.stream(), warnings.stream()).toList();
-        return new ClusterSummary(namespace, name, mode, phase, ready, version, shards, source, plan, all, lastRecovery, outdated);
+        return new ClusterSummary(
+                namespace, name, mode, phase, ready, version, shards, source, plan, all, lastRecovery, outdated);
     }
 
     /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */

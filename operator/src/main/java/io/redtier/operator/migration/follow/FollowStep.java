@@ -214,7 +214,9 @@ public final class FollowStep {
                 throw e;
             }
             relays.restrict(cluster, records.get().shards(), context);
-            if (state.error().filter(error -> error.reason() == ConfigurationApplied.SECRETS_LOST).isPresent()) {
+            if (state.error()
+                    .filter(error -> error.reason() == ConfigurationApplied.SECRETS_LOST)
+                    .isPresent()) {
                 throw new FollowException(
                         SourceFollowing.SECRET_MISSING,
                         "the relay keeps its credentials while generated Secrets are lost; see the condition ConfigurationApplied");

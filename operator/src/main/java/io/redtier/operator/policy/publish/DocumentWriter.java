@@ -168,7 +168,8 @@ final class DocumentWriter {
             ClusterEndpoints.Known known,
             Map<ClusterId, String> problems) {
         for (ClusterId id : known.endpoints().keySet()) {
-            watch.cluster(id).flatMap(ClusterObject::recoveredAt).ifPresent(at -> state.documents().recovered(id, at));
+            watch.cluster(id).flatMap(ClusterObject::recoveredAt).ifPresent(at -> state.documents()
+                    .recovered(id, at));
         }
         List<Published> candidates = new ArrayList<>(
                 state.documents().refresh(known.endpoints(), problems).values());

@@ -60,7 +60,8 @@ record RecoveredCaches(
 
     /** Returns the record after these further caches were purged; null if there is nothing to record. */
     RecoveryPurgeStatus status(Collection<String> purgedNow) {
-        List<String> all = Stream.concat(purged.stream(), purgedNow.stream()).sorted().toList();
+        List<String> all =
+                Stream.concat(purged.stream(), purgedNow.stream()).sorted().toList();
         if (all.isEmpty() && kept.isEmpty()) {
             return null;
         }

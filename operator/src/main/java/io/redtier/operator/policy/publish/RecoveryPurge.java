@@ -50,7 +50,8 @@ public final class RecoveryPurge {
      * @param purged the caches that this attempt purged
      * @param problems why caches could not be purged
      */
-    public record Outcome(List<RecoveryPurgeStatus> records, Map<ClusterId, List<String>> purged, List<String> problems) {
+    public record Outcome(
+            List<RecoveryPurgeStatus> records, Map<ClusterId, List<String>> purged, List<String> problems) {
 
         public Optional<StatusCondition> trouble() {
             return problems.isEmpty()
@@ -103,7 +104,8 @@ public final class RecoveryPurge {
         List<String> purged = new ArrayList<>();
         recovered.due().forEach((name, versions) -> {
             List<String> failures = new ArrayList<>();
-            versions.forEach(cache -> failures.addAll(purge.empty(namespace, Map.of(name, cache)).values()));
+            versions.forEach(cache ->
+                    failures.addAll(purge.empty(namespace, Map.of(name, cache)).values()));
             if (failures.isEmpty()) {
                 purged.add(name);
             } else {

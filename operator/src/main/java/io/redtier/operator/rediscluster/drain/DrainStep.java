@@ -49,11 +49,14 @@ public final class DrainStep {
                 .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), pod -> pod));
         DownPods down = downPods.getOrDefault(uid, DownPods.NONE).next(seen.nodes(), pods, now);
         downPods.put(uid, down);
-        SparePods spare = down.areStuck(now) ? SparePods.of(cluster, seen, pods, down.byName().keySet()) : SparePods.NONE;
+        SparePods spare = down.areStuck(now)
+                ? SparePods.of(cluster, seen, pods, down.byName().keySet())
+                : SparePods.NONE;
 
         Instant since = unusedSince.getOrDefault(uid, now);
         unusedSince.remove(uid);
-        if (new TemporaryBudgets(cluster, spare, pods.values(), context.getSecondaryResources(PodDisruptionBudget.class))
+        if (new TemporaryBudgets(
+                        cluster, spare, pods.values(), context.getSecondaryResources(PodDisruptionBudget.class))
                 .areCurrent()) {
             return Optional.empty();
         }

@@ -39,9 +39,8 @@ record SparePods(Set<String> inSync, Set<String> unready) {
         if (!ClusterSpec.managesDisruptionBudgets(cluster) || cluster.getSpec().getReplicas() == 0 || !isSteady(seen)) {
             return NONE;
         }
-        List<NodeView> ready = seen.nodes().stream()
-                .filter(node -> !down.contains(node.pod()))
-                .toList();
+        List<NodeView> ready =
+                seen.nodes().stream().filter(node -> !down.contains(node.pod())).toList();
         Collection<List<NodeView>> shards = ClusterSpec.isSharded(cluster) && seen.isReadOnlyCopy()
                 ? copiesOfSource(seen, ready, pods)
                 : copies(seen, ready);

@@ -41,7 +41,13 @@ record TemporaryBudgets(
                 cluster,
                 spare,
                 client.pods().inNamespace(namespace).withLabels(labels).list().getItems(),
-                client.resources(PodDisruptionBudget.class).inNamespace(namespace).withLabels(labels).list().getItems().stream()
+                client
+                        .resources(PodDisruptionBudget.class)
+                        .inNamespace(namespace)
+                        .withLabels(labels)
+                        .list()
+                        .getItems()
+                        .stream()
                         .filter(budget -> budget.hasOwnerReferenceFor(cluster))
                         .toList());
     }
@@ -72,13 +78,15 @@ record TemporaryBudgets(
                 return true;
             }
             outdated.forEach(budget -> client.resource(budget).delete());
-            without(wanted(), existing()).forEach(budget -> client.resource(budget).create());
+            without(wanted(), existing())
+                    .forEach(budget -> client.resource(budget).create());
         }
         return false;
     }
 
     private boolean haveWantedBudgets() {
-        return without(existing(), wanted()).isEmpty() && without(wanted(), existing()).isEmpty();
+        return without(existing(), wanted()).isEmpty()
+                && without(wanted(), existing()).isEmpty();
     }
 
     /** While the spec cannot be applied, the permanent budget may still have an older operator's selector. */
@@ -110,7 +118,8 @@ record TemporaryBudgets(
     /** Kubernetes would relate {@code maxUnavailable} to the whole StatefulSet. */
     private PodDisruptionBudget budget(String label, int minAvailable, String unhealthyPods) {
         return new PodDisruptionBudgetBuilder()
-                .withMetadata(OwnedMetadata.withOwner(cluster, ClusterNames.temporaryBudget(cluster, label), Labels.REDIS))
+                .withMetadata(
+                        OwnedMetadata.withOwner(cluster, ClusterNames.temporaryBudget(cluster, label), Labels.REDIS))
                 .withNewSpec()
                 .withMinAvailable(new IntOrString(minAvailable))
                 .withUnhealthyPodEvictionPolicy(unhealthyPods)
@@ -122,7 +131,8 @@ record TemporaryBudgets(
                 .build();
     }
 
-    private static List<PodDisruptionBudget> without(List<PodDisruptionBudget> all, Collection<PodDisruptionBudget> others) {
+    private static List<PodDisruptionBudget> without(
+            List<PodDisruptionBudget> all, Collection<PodDisruptionBudget> others) {
         return all.stream()
                 .filter(one -> others.stream().noneMatch(other -> isSame(one, other)))
                 .toList();
@@ -131,7 +141,8 @@ record TemporaryBudgets(
     private static boolean isSame(PodDisruptionBudget one, PodDisruptionBudget other) {
         return one.getMetadata().getName().equals(other.getMetadata().getName())
                 && Objects.equals(one.getSpec().getSelector(), other.getSpec().getSelector())
-                && Objects.equals(one.getSpec().getMinAvailable(), other.getSpec().getMinAvailable());
+                && Objects.equals(
+                        one.getSpec().getMinAvailable(), other.getSpec().getMinAvailable());
     }
 
     private static String label(Pod pod) {

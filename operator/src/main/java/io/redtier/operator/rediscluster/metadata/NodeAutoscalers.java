@@ -60,7 +60,8 @@ public final class NodeAutoscalers {
         Map<String, String> given = AddedMetadata.ofPodTemplate(cluster)
                 .withDefaults(AddedMetadata.of(cluster).annotations())
                 .annotations();
-        return "false".equals(given.get(SAFE_TO_EVICT)) || (given.containsKey(SAFE_VOLUMES) && !releases(cluster, given));
+        return "false".equals(given.get(SAFE_TO_EVICT))
+                || (given.containsKey(SAFE_VOLUMES) && !releases(cluster, given));
     }
 
     /** Returns whether {@code spec.podTemplate} lets the Cluster Autoscaler discard Redtier's {@code emptyDir} volumes. */

@@ -118,10 +118,14 @@ public record ClusterPods(List<PodRef> data, int dataReplicas, List<PodRef> sent
                 .findFirst();
     }
 
-    private static List<PodRef> withAbsent(RedisCluster cluster, int expected, Set<String> unbound, List<PodRef> existing) {
+    private static List<PodRef> withAbsent(
+            RedisCluster cluster, int expected, Set<String> unbound, List<PodRef> existing) {
         Map<Integer, PodRef> byOrdinal = new HashMap<>();
         for (int i = 0; i < expected; i++) {
-            byOrdinal.put(i, PodRef.absent(ClusterNames.primary(cluster) + "-" + i, unbound.contains(ClusterNames.claim(cluster, i))));
+            byOrdinal.put(
+                    i,
+                    PodRef.absent(
+                            ClusterNames.primary(cluster) + "-" + i, unbound.contains(ClusterNames.claim(cluster, i))));
         }
         existing.forEach(pod -> byOrdinal.put(pod.ordinal(), pod));
         List<PodRef> all = new ArrayList<>(byOrdinal.values());

@@ -50,7 +50,8 @@ record LostSecret(String name, String type, Pod pod, String directory, List<Stri
         return "d=$(mktemp -d) && trap 'rm -r \"$d\"' EXIT && for f in " + String.join(" ", keys)
                 + "; do kubectl exec " + pod.getMetadata().getName() + namespace + " -c "
                 + pod.getMetadata().getLabels().get(Labels.COMPONENT) + " -- cat " + directory
-                + "/$f >\"$d/$f\" || exit; done && kubectl create secret generic " + name + namespace + " --type " + type
+                + "/$f >\"$d/$f\" || exit; done && kubectl create secret generic " + name + namespace + " --type "
+                + type
                 + " --from-file \"$d\" && " + label;
     }
 }

@@ -90,9 +90,9 @@ class LostSecrets {
     private static Optional<Pod> podWith(Set<String> secrets, RedisCluster cluster, Context<RedisCluster> context) {
         Set<Pod> all = context.getSecondaryResources(Pod.class);
         List<StatefulSet> sets = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
-        return Stream.concat(
-                        PodOwnership.pods(sets, all).stream(),
-                        all.stream().filter(pod -> pod.getMetadata().getOwnerReferences().isEmpty()))
+        return Stream.concat(PodOwnership.pods(sets, all).stream(), all.stream().filter(pod -> pod.getMetadata()
+                        .getOwnerReferences()
+                        .isEmpty()))
                 .filter(pod -> Labels.REDIS.equals(component(pod)) || Labels.SENTINEL.equals(component(pod)))
                 .filter(pod -> !pod.isMarkedForDeletion()
                         && pod.getStatus() != null
@@ -119,6 +119,7 @@ class LostSecrets {
     }
 
     private static boolean isManaged(Secret secret, RedisCluster cluster) {
-        return secret != null && secret.hasOwnerReferenceFor(cluster.getMetadata().getUid());
+        return secret != null
+                && secret.hasOwnerReferenceFor(cluster.getMetadata().getUid());
     }
 }

@@ -41,18 +41,17 @@ final class NodeQueries {
                     cluster, new ShardsView(view.nodes(), blocked, overdue), pods.dataReplicas(), needsCopies);
         }
         return ClusterObservation.of(
-                        cluster,
-                        observer.observe(
-                                        credentials,
-                                        pods.data(),
-                                        pods.sentinels(),
-                                        ClusterPods.lastPrimary(cluster.getStatus())
-                                                .orElse(""),
-                                        Optional.ofNullable(cluster.getStatus())
-                                                .map(RedisClusterStatus::getLastPrimaryIp)
-                                                .orElse(""),
-                                        readings)
-                                .withMachines(pods.machines()),
-                        pods.dataReplicas());
+                cluster,
+                observer.observe(
+                                credentials,
+                                pods.data(),
+                                pods.sentinels(),
+                                ClusterPods.lastPrimary(cluster.getStatus()).orElse(""),
+                                Optional.ofNullable(cluster.getStatus())
+                                        .map(RedisClusterStatus::getLastPrimaryIp)
+                                        .orElse(""),
+                                readings)
+                        .withMachines(pods.machines()),
+                pods.dataReplicas());
     }
 }

@@ -207,8 +207,7 @@ public final class ObservationStep {
         String host = ClusterNames.host(cluster, ClusterNames.primary(cluster));
         return Certificates.files(context)
                 .filter(files -> tls.on() || tls.since().isPresent())
-                .map(files -> Transport.tls(
-                        files.trusted(), host, files.identity()))
+                .map(files -> Transport.tls(files.trusted(), host, files.identity()))
                 .map(secure -> tls.since().isPresent() ? secure.orPlain() : secure)
                 // Without the CA, the handshake fails. A plain connection would send the passwords unencrypted.
                 .orElseGet(() -> tls.on() ? Transport.tls("", host, "") : Transport.PLAIN);

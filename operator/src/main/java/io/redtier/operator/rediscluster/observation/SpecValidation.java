@@ -25,7 +25,13 @@ final class SpecValidation {
     private final Certificates certificates;
     private final LostSecrets lostSecrets;
 
-    SpecValidation(ReferencedSecrets secrets, ClusterMemory memory, OperatorConfig config, Clock clock, Certificates certificates, LostSecrets lostSecrets) {
+    SpecValidation(
+            ReferencedSecrets secrets,
+            ClusterMemory memory,
+            OperatorConfig config,
+            Clock clock,
+            Certificates certificates,
+            LostSecrets lostSecrets) {
         this.certificates = certificates;
         this.lostSecrets = lostSecrets;
         this.secrets = secrets;

@@ -13,8 +13,8 @@ import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
-import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Plan;
+import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
@@ -88,7 +88,8 @@ public final class AutoRecovery {
     public List<Problem> explain(RedisCluster cluster, Plan plan) {
         return plan.problems().stream()
                 .map(problem -> hint(cluster, problem)
-                        .map(hint -> new Problem(problem.reason(), problem.message() + ". " + hint, problem.approvals()))
+                        .map(hint ->
+                                new Problem(problem.reason(), problem.message() + ". " + hint, problem.approvals()))
                         .orElse(problem))
                 .toList();
     }
@@ -115,7 +116,8 @@ public final class AutoRecovery {
     private Outages measure(RedisCluster cluster, Observed seen, Instant now) {
         Slots unwritable = isSuspended(cluster)
                 ? Slots.NONE
-                : WriteAvailability.unwritable(cluster, seen.nodes(), seen.pods().ready());
+                : WriteAvailability.unwritable(
+                        cluster, seen.nodes(), seen.pods().ready());
         Slots requested = seen.nodes().plan().problems().stream()
                 .flatMap(problem -> RecoveryChoice.of(problem).stream())
                 .map(RecoveryRecord::slots)

@@ -55,17 +55,16 @@ record Outages(List<Outage> all, Instant observed) {
     /** Returns since when all these slots have been unwritable; empty if some of them may accept writes. */
     Optional<Instant> since(Slots slots) {
         Slots unwritable = all.stream().map(Outage::slots).reduce(Slots.NONE, Slots::and);
-        return of(slots)
-                .map(Outage::since)
-                .max(Comparator.naturalOrder())
-                .filter(any -> slots.without(unwritable).isEmpty());
+        return of(slots).map(Outage::since).max(Comparator.naturalOrder()).filter(any -> slots.without(unwritable)
+                .isEmpty());
     }
 
     /** Returns when the outage has lasted for {@code after}, and its first request for {@code grace}. */
     Optional<Instant> due(Slots slots, Duration after, Duration grace) {
         return since(slots).flatMap(since -> Stream.concat(
-                        Stream.of(since.plus(after)),
-                        of(slots).map(outage -> outage.firstRequest().orElse(observed).plus(grace)))
+                        Stream.of(since.plus(after)), of(slots).map(outage -> outage.firstRequest()
+                                .orElse(observed)
+                                .plus(grace)))
                 .max(Comparator.naturalOrder()));
     }
 

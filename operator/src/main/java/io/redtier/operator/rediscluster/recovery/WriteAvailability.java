@@ -31,8 +31,8 @@ final class WriteAvailability {
                 .toList();
         return seen.topology()
                 .ownership()
-                .map(ownership ->
-                        withoutPrimary(ownership, hidden, ClusterSpec.shards(cluster).nodeTimeoutMillis()))
+                .map(ownership -> withoutPrimary(
+                        ownership, hidden, ClusterSpec.shards(cluster).nodeTimeoutMillis()))
                 .orElseGet(() -> hasUnfencedPrimary(seen) || !hidden.isEmpty() || hasLinkToHiddenPrimary(seen.nodes())
                         ? Slots.NONE
                         : Slots.ALL);
@@ -41,7 +41,12 @@ final class WriteAvailability {
     /** Returns the slots that clients can use. */
     static Slots served(ClusterState state) {
         if (state.observation().topology().ownership().isEmpty()) {
-            return state.serves() && state.primary().filter(WriteRejection::lacksReplicas).isEmpty() ? Slots.ALL : Slots.NONE;
+            return state.serves()
+                            && state.primary()
+                                    .filter(WriteRejection::lacksReplicas)
+                                    .isEmpty()
+                    ? Slots.ALL
+                    : Slots.NONE;
         }
         return state.servingShards().stream()
                 .filter(shard -> shard.primary().vitals().stateOk())
@@ -53,7 +58,8 @@ final class WriteAvailability {
     private static boolean hasUnfencedPrimary(ClusterObservation seen) {
         return seen.plan()
                 .primary()
-                .filter(node -> node.isPrimary() && !(seen.sentinels().unconfirmed() && WriteRejection.lacksReplicas(node)))
+                .filter(node ->
+                        node.isPrimary() && !(seen.sentinels().unconfirmed() && WriteRejection.lacksReplicas(node)))
                 .isPresent();
     }
 
@@ -83,8 +89,10 @@ final class WriteAvailability {
     private static Slots slotsOfShard(NodeView node, List<ShardNode> witnesses) {
         return witnesses.stream()
                 .flatMap(witness -> witness.entries().stream()
-                        .filter(entry -> entry.ip().equals(node.ip()) && !entry.liveness().failed())
-                        .map(entry -> witness.entryOf(entry.primaryId()).orElse(entry).slots()))
+                        .filter(entry -> entry.ip().equals(node.ip())
+                                && !entry.liveness().failed())
+                        .map(entry ->
+                                witness.entryOf(entry.primaryId()).orElse(entry).slots()))
                 .filter(slots -> !slots.isEmpty())
                 .reduce(Slots::and)
                 .orElse(Slots.ALL);

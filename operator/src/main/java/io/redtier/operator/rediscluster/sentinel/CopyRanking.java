@@ -57,7 +57,8 @@ record CopyRanking(ClusterView view) {
                 prefer(node -> !node.hasLoadedIncompleteFiles()),
                 prefer(NodeView::isPrimary),
                 prefer(node -> node.pod().equals(lastPrimary)),
-                (node, other) -> times(other).written() > 0 && times(node).appended() > times(other).written(),
+                (node, other) -> times(other).written() > 0
+                        && times(node).appended() > times(other).written(),
                 (node, other) -> node.data().keys() > other.data().keys());
     }
 

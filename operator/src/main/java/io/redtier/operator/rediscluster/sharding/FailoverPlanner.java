@@ -219,7 +219,8 @@ final class FailoverPlanner {
             ShardNode owner = heir.orElseThrow().primary();
             String reason = approval.get().reason();
             steps.addAll(UnfinishedMigrations.keepImports(ownership, id, slots));
-            formerOwners(heir.get(), id, slots).forEach(former -> steps.add(new Forget(List.of(owner), former, reason)));
+            formerOwners(heir.get(), id, slots)
+                    .forEach(former -> steps.add(new Forget(List.of(owner), former, reason)));
             steps.add(forget(id, reason));
             steps.add(new AddSlots(owner, slots, reason));
         } else {

@@ -195,8 +195,8 @@ public class Certificates {
                 .map(annotations -> annotations.get(RENEW_AUTHORITY))
                 .orElse("");
         // Clients trust it, also where somebody has deleted the certificates that it signed.
-        Optional<Authorities> present = before.flatMap(TlsFiles::authorities)
-                .or(() -> StoredCertificates.authorities(cluster, context));
+        Optional<Authorities> present =
+                before.flatMap(TlsFiles::authorities).or(() -> StoredCertificates.authorities(cluster, context));
         Authorities authorities = Authorities.current(
                 present,
                 name,

@@ -164,7 +164,8 @@ final class GeneratedPasswords {
             replaced.expire(overlap, now);
         }
         // A rotation ends the overlap of lost passwords, so a scheduled rotation waits.
-        Optional<Duration> every = Optional.ofNullable(cluster.getSpec().getAuth().getRotation())
+        Optional<Duration> every = Optional.ofNullable(
+                        cluster.getSpec().getAuth().getRotation())
                 .filter(any -> replaced.isSettled())
                 .map(RotationSpec::getEvery)
                 .map(Durations::parse);

@@ -32,8 +32,7 @@ final class RestrictedDefaultUser {
     }
 
     /** Returns the first password hash of the user default; empty if that user is the administrator. */
-    static Optional<String> hash(
-            RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
+    static Optional<String> hash(RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
         if (!ClusterSpec.restrictsDefaultUser(cluster)) {
             return Optional.empty();
         }

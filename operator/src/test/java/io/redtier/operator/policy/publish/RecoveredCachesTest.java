@@ -1,6 +1,7 @@
 package io.redtier.operator.policy.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.PolicyReader;
@@ -43,7 +44,11 @@ class RecoveredCachesTest {
 
     private static RecoveredCaches after(Duration time, RecoveryPurgeStatus recorded, CacheEntry... versions) {
         return RecoveredCaches.of(
-                new ClusterId("shop", "shop"), RECOVERY, Map.of("carts", List.of(versions)), recorded, RECOVERY.plus(time));
+                new ClusterId("shop", "shop"),
+                RECOVERY,
+                Map.of("carts", List.of(versions)),
+                recorded,
+                RECOVERY.plus(time));
     }
 
     private static CacheEntry cache(String yaml) {
@@ -54,6 +59,9 @@ class RecoveredCachesTest {
                   targetRefs: [{kind: Deployment, name: catalog}]
                   keyPrefix: "shop:"
                   caches: {carts: %s}
-                """.formatted(yaml), CachePolicy.class)).part().caches().get("carts");
+                """.formatted(yaml), CachePolicy.class))
+                .part()
+                .caches()
+                .get("carts");
     }
 }

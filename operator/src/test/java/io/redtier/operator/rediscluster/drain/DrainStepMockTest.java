@@ -71,7 +71,12 @@ class DrainStepMockTest {
 
     @BeforeEach
     void create() {
-        client.resource(new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build()).create();
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(namespace)
+                        .endMetadata()
+                        .build())
+                .create();
         cluster.getMetadata().setNamespace(namespace);
         // The garbage collector deletes the budgets unless an object has their owner's UID.
         HasMetadata owner = client.resource(new ConfigMapBuilder()
@@ -101,7 +106,8 @@ class DrainStepMockTest {
     @Test
     void oneOfTwoCopiesMayGoAndTheBudgetOutlastsItsLabels() {
         assertThat(after(DownPods.SCHEDULING_TIME)).containsExactly("shop.in-sync", "shop.in-sync", "shop");
-        assertThat(budget("shop.in-sync").get().getSpec().getMinAvailable().getIntVal()).isEqualTo(1);
+        assertThat(budget("shop.in-sync").get().getSpec().getMinAvailable().getIntVal())
+                .isEqualTo(1);
 
         setStatus(1, UNSCHEDULABLE);
         assertThat(after(Duration.ZERO)).containsOnly("shop");
@@ -135,8 +141,10 @@ class DrainStepMockTest {
 
     @Test
     void noPodMovesWhileThePermanentBudgetHasTheSelectorOfAnOlderOperator() {
-        budget("shop").patch(
-                PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"selector\": {\"matchExpressions\": null}}}");
+        budget("shop")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"selector\": {\"matchExpressions\": null}}}");
 
         assertThat(after(DownPods.SCHEDULING_TIME)).containsOnly("shop");
     }
@@ -154,14 +162,21 @@ class DrainStepMockTest {
 
     private void reconcile() {
         List<Pod> pods = pods();
-        List<NodeView> nodes = Stream.of(ObservedNodes.primary(0), ObservedNodes.replica(1, 0, 100), ObservedNodes.stopped(2))
+        List<NodeView> nodes = Stream.of(
+                        ObservedNodes.primary(0), ObservedNodes.replica(1, 0, 100), ObservedNodes.stopped(2))
                 .map(node -> new NodeView(
-                        node.pod(), pods.get(node.ordinal()).getMetadata().getUid(), node.ip(), node.state(), false,
-                        node.roleLabel(), node.data()))
+                        node.pod(),
+                        pods.get(node.ordinal()).getMetadata().getUid(),
+                        node.ip(),
+                        node.state(),
+                        false,
+                        node.roleLabel(),
+                        node.data()))
                 .toList();
         step.update(
                 cluster,
-                ClusterObservation.of(cluster, ObservedNodes.view(cluster, nodes, nodes.get(0).ip()), 3),
+                ClusterObservation.of(
+                        cluster, ObservedNodes.view(cluster, nodes, nodes.get(0).ip()), 3),
                 ReconciliationContext.with(
                         Optional.of(client),
                         cluster,
@@ -171,7 +186,8 @@ class DrainStepMockTest {
     private String onlyBudget(Pod pod) {
         List<String> names = budgets().stream()
                 .filter(budget -> SelectorObject.matches(
-                        json(budget.getSpec().getSelector()), json(pod.getMetadata().getLabels())))
+                        json(budget.getSpec().getSelector()),
+                        json(pod.getMetadata().getLabels())))
                 .map(budget -> budget.getMetadata().getName())
                 .toList();
         assertThat(names).as("budgets of %s", pod.getMetadata().getName()).hasSize(1);
@@ -193,10 +209,15 @@ class DrainStepMockTest {
     }
 
     private List<PodDisruptionBudget> budgets() {
-        return client.resources(PodDisruptionBudget.class).inNamespace(namespace).list().getItems();
+        return client.resources(PodDisruptionBudget.class)
+                .inNamespace(namespace)
+                .list()
+                .getItems();
     }
 
     private Resource<PodDisruptionBudget> budget(String name) {
-        return client.resources(PodDisruptionBudget.class).inNamespace(namespace).withName(name);
+        return client.resources(PodDisruptionBudget.class)
+                .inNamespace(namespace)
+                .withName(name);
     }
 }

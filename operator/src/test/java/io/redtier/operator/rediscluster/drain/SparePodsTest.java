@@ -63,7 +63,9 @@ class SparePodsTest {
             expected.removeAll(down);
             SparePods spare = spare(seen, down);
 
-            assertThat(seen.nodes().stream().filter(node -> spare.inSync().contains(node.uid())).map(NodeView::pod))
+            assertThat(seen.nodes().stream()
+                            .filter(node -> spare.inSync().contains(node.uid()))
+                            .map(NodeView::pod))
                     .as("while %s are down", down)
                     .containsExactlyInAnyOrderElementsOf(expected);
         }
@@ -114,9 +116,17 @@ class SparePodsTest {
     @Test
     void aStandbyKeepsOneCopyOfEachShard() {
         ClusterObservation formed = observe(shards(1));
-        List<NodeView> nodes = IntStream.range(0, 6).mapToObj(i -> ObservedNodes.replica(i, 9, 100)).toList();
+        List<NodeView> nodes = IntStream.range(0, 6)
+                .mapToObj(i -> ObservedNodes.replica(i, 9, 100))
+                .toList();
         ClusterObservation seen = new ClusterObservation(
-                nodes, formed.plan(), formed.health(), formed.topology(), formed.sentinels(), List.of(), Optional.empty(),
+                nodes,
+                formed.plan(),
+                formed.health(),
+                formed.topology(),
+                formed.sentinels(),
+                List.of(),
+                Optional.empty(),
                 Optional.of(new SourceCopy(nodes.subList(0, 3), List.of(), false)));
 
         assertThat(spare(seen, Set.of("shop-0", "shop-4")).inSync()).containsExactlyInAnyOrder("u2", "u5");

@@ -150,7 +150,9 @@ class LiveMetadataTest {
         pod.getMetadata().setAnnotations(guarded);
         enableAutoRecovery();
         pod.getMetadata().setAnnotations(annotations(cluster, pod));
-        assertThat(pod.getMetadata().getAnnotations()).containsEntry(EVICTABLE, "run,data").doesNotContainKey(PROTECTED);
+        assertThat(pod.getMetadata().getAnnotations())
+                .containsEntry(EVICTABLE, "run,data")
+                .doesNotContainKey(PROTECTED);
 
         cluster.getSpec().setReplicas(0);
         assertThat(annotations(cluster, pod)).isEqualTo(guarded);
@@ -164,11 +166,15 @@ class LiveMetadataTest {
     void theUsersProtectionWinsOverAutoRecovery(String entry) {
         enableAutoRecovery();
         common("annotations: {" + entry + "}");
-        assertThat(annotations(cluster, pod(Labels.REDIS))).containsKey(PROTECTED).doesNotContainValue("run,data");
+        assertThat(annotations(cluster, pod(Labels.REDIS)))
+                .containsKey(PROTECTED)
+                .doesNotContainValue("run,data");
 
         common("{}");
         podAnnotations(cluster, entry);
-        assertThat(annotations(cluster, pod(Labels.REDIS))).containsKey(PROTECTED).doesNotContainValue("run,data");
+        assertThat(annotations(cluster, pod(Labels.REDIS)))
+                .containsKey(PROTECTED)
+                .doesNotContainValue("run,data");
     }
 
     @Test
@@ -176,7 +182,8 @@ class LiveMetadataTest {
         common("labels: {team: shop}");
         Pod pod = pod(Labels.REDIS);
         pod.getMetadata().setAnnotations(annotations(cluster, pod));
-        ObjectMeta patch = Serialization.unmarshal(LiveMetadata.budgetPatch(pod, Labels.IN_SYNC), Pod.class).getMetadata();
+        ObjectMeta patch = Serialization.unmarshal(LiveMetadata.budgetPatch(pod, Labels.IN_SYNC), Pod.class)
+                .getMetadata();
         assertThat(patch.getAnnotations()).isEqualTo(Map.of("redtier.io/added-labels", Labels.BUDGET + ",team"));
 
         pod.getMetadata().getLabels().putAll(patch.getLabels());

@@ -65,7 +65,11 @@ class ClusterPodsTest {
     void anAbsentPodIsEmptyOnlyIfItsClaimIsKnownToHaveNoVolume() {
         RedisCluster persistent = withUid(Specs.persistent());
         List<PersistentVolumeClaim> claims = List.of(
-                claim("data-shop-0").editSpec().withVolumeName("pvc-0").endSpec().build(),
+                claim("data-shop-0")
+                        .editSpec()
+                        .withVolumeName("pvc-0")
+                        .endSpec()
+                        .build(),
                 claim("data-shop-1").build());
 
         assertThat(ClusterPods.of(persistent, List.of(set(persistent, 3, "uid")), List.of(), claims, pod -> "a")

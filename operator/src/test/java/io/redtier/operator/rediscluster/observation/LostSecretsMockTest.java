@@ -65,13 +65,19 @@ class LostSecretsMockTest {
         assertThat(lost(pod.edit().editStatus().withPhase("Pending").endStatus().build()))
                 .as("restored without Secrets")
                 .isEmpty();
-        assertThat(lost(pod.edit().editMetadata().withDeletionTimestamp("2027-01-01T00:00:00Z").endMetadata().build()))
+        assertThat(lost(pod.edit()
+                        .editMetadata()
+                        .withDeletionTimestamp("2027-01-01T00:00:00Z")
+                        .endMetadata()
+                        .build()))
                 .as("deleted")
                 .isEmpty();
         assertThat(lost(pod.edit().withNewSpec().endSpec().build()))
                 .as("started without TLS and without a generated password")
                 .isEmpty();
-        pod.getMetadata().setOwnerReferences(List.of(new OwnerReferenceBuilder().withUid("other").build()));
+        pod.getMetadata()
+                .setOwnerReferences(
+                        List.of(new OwnerReferenceBuilder().withUid("other").build()));
         assertThat(lost(pod)).as("of an earlier RedisCluster").isEmpty();
     }
 
@@ -113,7 +119,8 @@ class LostSecretsMockTest {
         certificates.forget(cluster);
 
         assertThat(lost(pod, auth)).containsExactly("shop-tls");
-        assertThat(lost(pod, auth, owned("shop-ca", files.authorityData().orElseThrow()))).isEmpty();
+        assertThat(lost(pod, auth, owned("shop-ca", files.authorityData().orElseThrow())))
+                .isEmpty();
     }
 
     @Test
@@ -126,7 +133,8 @@ class LostSecretsMockTest {
         TlsFiles after = prepare(owned("shop-tls", before.nodeData()), owned("shop-binding", binding.getData()));
 
         assertThat(after.awaitsTrust()).isTrue();
-        assertThat(after.clientEntries()).containsEntry("tls.crt", before.clientEntries().get("tls.crt"));
+        assertThat(after.clientEntries())
+                .containsEntry("tls.crt", before.clientEntries().get("tls.crt"));
     }
 
     private TlsFiles prepare(HasMetadata... objects) {
@@ -136,12 +144,17 @@ class LostSecretsMockTest {
     }
 
     private Secret owned(String name, Map<String, String> data) {
-        return new SecretBuilder().withMetadata(OwnedMetadata.withOwner(cluster, name, Labels.REDIS)).withData(data).build();
+        return new SecretBuilder()
+                .withMetadata(OwnedMetadata.withOwner(cluster, name, Labels.REDIS))
+                .withData(data)
+                .build();
     }
 
     private List<String> lost(HasMetadata... objects) {
         Context<RedisCluster> context = context(objects);
-        return Stream.concat(secrets.password(cluster, true, context).stream(), secrets.certificate(cluster, context).stream())
+        return Stream.concat(
+                        secrets.password(cluster, true, context).stream(),
+                        secrets.certificate(cluster, context).stream())
                 .map(LostSecret::name)
                 .toList();
     }

@@ -14,8 +14,8 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
-import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.SentinelView;
 import io.redtier.operator.rediscluster.recovery.AutoRecovery.Grant;
 import io.redtier.operator.rediscluster.sentinel.Views;
@@ -33,7 +33,8 @@ class AutoRecoveryTest {
 
     private Views views = outage();
     private final RedisCluster cluster = Specs.persistent();
-    private final RecoveryRun run = new RecoveryRun(cluster, subject -> ClusterObservation.of(subject, views.view(), 3));
+    private final RecoveryRun run =
+            new RecoveryRun(cluster, subject -> ClusterObservation.of(subject, views.view(), 3));
 
     @Test
     void electsTheBestCopyAfterOneMinuteAndRecordsTheLoss() {
@@ -70,7 +71,8 @@ class AutoRecoveryTest {
     @Test
     void neverGivesUpANodeThatLoads() {
         run.waits(60);
-        assertThat(run.reconcile(() -> views.node(Views.silent(0, State.LOADING)))).isEmpty();
+        assertThat(run.reconcile(() -> views.node(Views.silent(0, State.LOADING))))
+                .isEmpty();
         run.waits(600);
     }
 
@@ -197,7 +199,14 @@ class AutoRecoveryTest {
 
         Optional<NodeIssue> fenced = Optional.of(new NodeIssue(Degraded.TOO_FEW_REPLICAS, "rejects writes"));
         views.node(new NodeView(
-                "shop-0", "u0", Views.ip(0), State.UP, false, "primary", Views.primary(0, 100).data(), fenced));
+                "shop-0",
+                "u0",
+                Views.ip(0),
+                State.UP,
+                false,
+                "primary",
+                Views.primary(0, 100).data(),
+                fenced));
         cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false);
         run.waits(120);
 
@@ -208,7 +217,9 @@ class AutoRecoveryTest {
 
     @Test
     void choosesAmongAmbiguousCopiesUnlessAnAdministratorHas() {
-        views.node(Views.parked(0, "a", 0, 10)).node(Views.parked(1, "b", 0, 500)).node(Views.parked(2, "c", 0, 400));
+        views.node(Views.parked(0, "a", 0, 10))
+                .node(Views.parked(1, "b", 0, 500))
+                .node(Views.parked(2, "c", 0, 400));
         run.waits(60);
         assertThat(run.grants().record().getReason()).isEqualTo("AmbiguousPrimary");
 

@@ -128,7 +128,8 @@ public final class LocalShards implements AutoCloseable {
     public ShardsView view() {
         ShardsView view =
                 observer.observeShards(credentials, pods.refs(false), new ObservedNodeConfig(List.of(), false, false));
-        return new ShardsView(view.nodes(), view.blocked(), observer.overduePods(credentials.clusterUid(), view, GRACE));
+        return new ShardsView(
+                view.nodes(), view.blocked(), observer.overduePods(credentials.clusterUid(), view, GRACE));
     }
 
     /** Ends the grace period of the pods that did not run at the last observation. */

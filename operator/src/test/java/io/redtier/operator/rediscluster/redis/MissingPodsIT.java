@@ -60,7 +60,9 @@ class MissingPodsIT {
 
             shards.pods.restartContainer("shop-1");
             await().atMost(Duration.ofSeconds(90))
-                    .until(() -> shards.node("shop-1"), node -> node.isUp() && node.slots().isEmpty());
+                    .until(
+                            () -> shards.node("shop-1"),
+                            node -> node.isUp() && node.slots().isEmpty());
 
             assertKeysExist(shards);
         }

@@ -105,7 +105,9 @@ class CopyRankingTest {
         assertThat(granted.problems()).isEmpty();
         assertThat(granted.steps()).filteredOn(Promote.class::isInstance).hasSize(primary.isPrimary() ? 0 : 1);
         assertThat(granted.steps()).filteredOn(Monitor.class::isInstance).hasSize(3);
-        assertThat(granted.steps()).anyMatch(step -> step instanceof LabelRole label && label.node().equals(primary));
+        assertThat(granted.steps())
+                .anyMatch(
+                        step -> step instanceof LabelRole label && label.node().equals(primary));
         return primary.pod();
     }
 

@@ -94,7 +94,8 @@ class MissingPodsTest {
 
         Plan plan = reconcile(model, State.STOPPED, MINUTE);
         if (persistent) {
-            reconcile(model.as(ShardsApprovalTest.spec(0, true, onlyRequest(plan).id())), State.STOPPED, MINUTE);
+            reconcile(
+                    model.as(ShardsApprovalTest.spec(0, true, onlyRequest(plan).id())), State.STOPPED, MINUTE);
         }
 
         assertThat(model.served(sample)).isEqualTo(7);

@@ -184,7 +184,9 @@ final class ModelTime {
                     loser.electable = false;
                     loser.migrating.clear();
                     loser.importing.clear();
-                } else if (row.epoch() > loser.epoch && loser.migrating.containsValue(id) && !model.reaches(loser, id)) {
+                } else if (row.epoch() > loser.epoch
+                        && loser.migrating.containsValue(id)
+                        && !model.reaches(loser, id)) {
                     // The target of a migration has claimed the slots, and stopped before the source heard of it.
                     loser.slots = loser.slots.without(row.slots());
                     loser.migrating.keySet().removeIf(row.slots()::contains);

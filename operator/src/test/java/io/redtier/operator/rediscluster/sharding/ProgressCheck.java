@@ -61,7 +61,8 @@ record ProgressCheck(AccidentWorld world, boolean autoRecovery) {
     private static boolean needsUser(Problem problem) {
         return (problem.reason() != Degraded.WAITING_FOR_NODES && problem.reason() != Degraded.AMBIGUOUS_PRIMARY)
                 || problem.message().startsWith("scale-in")
-                || problem.approvals().stream().allMatch(request -> request.what().contains(WriteLedger.UNDONE));
+                || problem.approvals().stream()
+                        .allMatch(request -> request.what().contains(WriteLedger.UNDONE));
     }
 
     /** Includes the slots whose owner redirects new keys to a Redis node that does not take them. */
@@ -72,7 +73,9 @@ record ProgressCheck(AccidentWorld world, boolean autoRecovery) {
                 .flatMap(owner -> owner.migrating.keySet().stream()
                         .filter(owner.slots::contains)
                         .filter(slot -> !model.reaches(owner, owner.migrating.get(slot))
-                                || !model.byId(owner.migrating.get(slot)).importing.containsKey(slot)))
+                                || !model.byId(owner.migrating.get(slot))
+                                        .importing
+                                        .containsKey(slot)))
                 .toList();
         return Slots.ALL.without(world.view.writable(model)).and(Slots.of(redirected));
     }

@@ -6,8 +6,8 @@ import io.redtier.crds.rediscluster.RecoveryStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.observation.ShardedObservation;
-import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import io.redtier.operator.rediscluster.plan.NodeView.State;
 import io.redtier.operator.rediscluster.recovery.RecoveryChoice;
 import io.redtier.operator.rediscluster.recovery.RecoveryRun;
 import java.util.HashSet;
@@ -81,7 +81,8 @@ class ShardsAutoRecoveryTest {
         return new ShardsView(model.view().nodes().stream()
                 .map(node -> unreachable.contains(node.pod())
                         ? ShardNode.silent(
-                                new NodeView(node.pod(), "uid", node.ip(), State.UNREACHABLE, false, "", NodeView.Data.NONE),
+                                new NodeView(
+                                        node.pod(), "uid", node.ip(), State.UNREACHABLE, false, "", NodeView.Data.NONE),
                                 node.placement())
                         : node)
                 .toList());

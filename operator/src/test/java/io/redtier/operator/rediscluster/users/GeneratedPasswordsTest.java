@@ -37,7 +37,8 @@ class GeneratedPasswordsTest {
     @Test
     void recoversThePasswordOfAppsFromEitherBinding() {
         for (String name : List.of("shop-binding", "shop-external")) {
-            Secret binding = BindingSecret.secret(cluster, name, Map.of("username", ClientUser.NAME, "password", "kept"));
+            Secret binding =
+                    BindingSecret.secret(cluster, name, Map.of("username", ClientUser.NAME, "password", "kept"));
 
             assertThat(read(binding).client()).isEqualTo("kept");
         }
@@ -90,15 +91,29 @@ class GeneratedPasswordsTest {
 
     private GeneratedPasswords afterLoss() {
         GeneratedPasswords passwords = read();
-        assertThat(passwords.keepLost(cluster, List.of(), NOW)).as("before Redis answers").isEmpty();
-        assertThat(passwords.keepLost(cluster, List.of(ClientUser.withPassword("lost").line()), NOW).orElseThrow())
+        assertThat(passwords.keepLost(cluster, List.of(), NOW))
+                .as("before Redis answers")
+                .isEmpty();
+        assertThat(passwords
+                        .keepLost(
+                                cluster, List.of(ClientUser.withPassword("lost").line()), NOW)
+                        .orElseThrow())
                 .contains("shop-user-client", "2027-01-01T01:00:00Z", "restart the apps");
         return passwords;
     }
 
     private Secret stored(GeneratedPasswords passwords) {
-        return UsersSecret.desired(cluster, new UserReconciliation.Files(
-                passwords.internal(), "", "", passwords.client(), Optional.empty(), passwords.rotation(), true, passwords.replaced()));
+        return UsersSecret.desired(
+                cluster,
+                new UserReconciliation.Files(
+                        passwords.internal(),
+                        "",
+                        "",
+                        passwords.client(),
+                        Optional.empty(),
+                        passwords.rotation(),
+                        true,
+                        passwords.replaced()));
     }
 
     private boolean rotate(GeneratedPasswords passwords, long minutes) {

@@ -49,6 +49,7 @@ public final class UserPlans {
                 CLIENT_PASSWORD,
                 Optional.of("secret"),
                 PasswordRotation.none(""),
-                false, Optional.empty());
+                false,
+                Optional.empty());
     }
 }

@@ -77,6 +77,7 @@ class WithdrawnCommandsTest {
                         "app",
                         Optional.empty(),
                         PasswordRotation.none(""),
-                        deniesDumps, Optional.empty()));
+                        deniesDumps,
+                        Optional.empty()));
     }
 }

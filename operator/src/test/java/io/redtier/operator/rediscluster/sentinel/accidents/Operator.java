@@ -145,8 +145,8 @@ final class Operator {
         }
         Instant now = Tier.timeOf(tier.now);
         Rollout rollout = Rollouts.of(tier);
-        ClusterObservation found =
-                recovery.observe(this::observe, this::giveUp).with(rollout.rollingUpdate(), MaintenanceWindow.ALWAYS, Rollouts.DEADLINE, now);
+        ClusterObservation found = recovery.observe(this::observe, this::giveUp)
+                .with(rollout.rollingUpdate(), MaintenanceWindow.ALWAYS, Rollouts.DEADLINE, now);
         Plan plan = found.plan();
         histories = histories.after(found.nodes(), now);
         histories.discards().forEach(tier.ledger::report);

@@ -78,9 +78,13 @@ record Outage(Tier tier, Operator operator, SplittableRandom random, Runnable ti
             List<ApprovalRequest> offers = operator.offers();
             if (writable == 0 && ticks > PROGRESS_TICKS) {
                 throw tier.failure("writes do not resume, " + (offers.isEmpty() ? "and no" : "although an")
-                        + " approval is offered: " + operator.state().orElseThrow().plan().problems());
+                        + " approval is offered: "
+                        + operator.state().orElseThrow().plan().problems());
             }
-            if (writable == 0 && !operator.recovery.isEnabled() && ticks % ADMINISTRATOR_TICKS == 0 && !offers.isEmpty()) {
+            if (writable == 0
+                    && !operator.recovery.isEnabled()
+                    && ticks % ADMINISTRATOR_TICKS == 0
+                    && !offers.isEmpty()) {
                 operator.approve(offers.get(random.nextInt(offers.size())));
             }
         }
@@ -93,7 +97,8 @@ record Outage(Tier tier, Operator operator, SplittableRandom random, Runnable ti
     /** Hides the primary and some other pods from the operator, and fails if the primary is replaced or fenced. */
     void cutOffOperator() {
         advance(5);
-        RedisPod primary = tier.nodes.stream().filter(RedisPod::isPrimary).findFirst().orElseThrow();
+        RedisPod primary =
+                tier.nodes.stream().filter(RedisPod::isPrimary).findFirst().orElseThrow();
         for (Pod pod : tier.pods()) {
             if (pod == primary || random.nextBoolean()) {
                 tier.log("hide " + pod.name + " from the operator");
