@@ -90,10 +90,9 @@ public final class ResourceStep {
         }
     }
 
+    /** Also runs while paused, because temporary budgets that stay would block drains or become unsafe. */
     void unblockDrains(Reconciliation pass) {
-        if (!pass.isPaused()) {
-            drains.update(pass.cluster, pass.state.observation(), pass.context).ifPresent(pass::repeatWithin);
-        }
+        drains.update(pass.cluster, pass.state.observation(), pass.context).ifPresent(pass::repeatWithin);
     }
 
     void deliverCertificates(Reconciliation pass) {

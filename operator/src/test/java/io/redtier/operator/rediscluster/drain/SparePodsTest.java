@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.drain;
 
+import io.redtier.crds.rediscluster.PersistenceMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -107,6 +108,34 @@ class SparePodsTest {
     }
 
     @Test
+    void aPausedRedisClusterHasNoTemporaryBudgets() {
+        cluster.getSpec().setPaused(true);
+        assertThat(withSentinels(REPLICA, 3)).isEqualTo(SparePods.NONE);
+    }
+
+    @Test
+    void bothOfTwoPrimariesStay() {
+        cluster = Specs.sharded();
+        cluster.getSpec().setShards(2);
+        cluster.getSpec().setReplicas(1);
+        ClusterObservation seen = observe(formed());
+
+        assertThat(spare(seen, Set.of()).inSync())
+                .hasSize(2)
+                .containsExactlyInAnyOrderElementsOf(seen.nodes().stream().filter(node -> !node.isPrimary()).map(NodeView::uid).toList());
+    }
+
+    @Test
+    void anUnreachablePodIsSpareOnlyIfItsDataIsOnAVolume() {
+        NodeView unreachable = ObservedNodes.node(2, State.UNREACHABLE, "", STOPPED.data());
+        assertThat(withSentinels(REPLICA, unreachable, 3).unready()).containsExactly("u2");
+
+        cluster.getSpec().getPersistence().setMode(PersistenceMode.None);
+        assertThat(withSentinels(REPLICA, unreachable, 3).unready()).isEmpty();
+        assertThat(withSentinels(REPLICA, STOPPED, 3).unready()).containsExactly("u2");
+    }
+
+    @Test
     void modeNoneHasNoTemporaryBudgets() {
         cluster.getSpec().getPodDisruptionBudget().setMode(DisruptionBudgetMode.None);
 
@@ -134,15 +163,23 @@ class SparePodsTest {
     }
 
     private SparePods withSentinels(NodeView replica, int sentinels) {
-        ClusterView all = ObservedNodes.view(cluster, List.of(PRIMARY, replica, STOPPED), PRIMARY.ip());
+return withSentinels(replica, STOPPED, sentinels);
+}
+
+private SparePods withSentinels(NodeView replica, NodeView down, int sentinels) {
+        ClusterView all = ObservedNodes.view(cluster, List.of(PRIMARY, replica, down), PRIMARY.ip());
         ClusterObservation seen = ClusterObservation.of(
                 cluster, new ClusterView(all.nodes(), all.sentinels().subList(0, sentinels), "", ""), 3);
-        return spare(seen.withhold(seen.plan().steps()), Set.of(STOPPED.pod()));
+        return spare(seen.withhold(seen.plan().steps()), Set.of(down.pod()));
     }
 
     private SimulatedShards shards(int replicas) {
         cluster = Specs.sharded();
         cluster.getSpec().setReplicas(replicas);
+return formed();
+}
+
+private SimulatedShards formed() {
         SimulatedShards shards = new SimulatedShards(ClusterSpec.shards(cluster));
         shards.scale(ClusterSpec.dataPods(cluster));
         for (int round = 0; round < 20; round++) {
