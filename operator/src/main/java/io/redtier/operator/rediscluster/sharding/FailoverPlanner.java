@@ -209,12 +209,23 @@ final class FailoverPlanner {
 
     /** No node that answers has a copy; one that does not may have it. */
     private void reassignUnseenSlots(String id, Slots slots) {
+        List<ShardNode> replaced = ownership
+                .up()
+                .filter(node -> !node.slots().isEmpty() && node.slots().without(slots).isEmpty())
+                .toList();
+        // A former primary becomes a replica as soon as it hears of its successor, and can then take over with its data.
+        if (replaced.stream().anyMatch(node -> node.entryOf(id).isPresent())) {
+            problems.add(waitingForNodes(slots, List.of()));
+            return;
+        }
+        List<ShardNode> losers =
+                Stream.concat(view.missing().stream(), replaced.stream()).toList();
         Optional<Shard> heir = ownership
                 .heirs()
                 .filter(shard -> formerOwners(shard, id, slots).allMatch(former -> ownership.byId(former) == null))
                 .findFirst();
         Optional<ApprovalRequest> approval =
-                heir.map(shard -> ApprovalRequests.giveAway(shard, slots, view.missing(), ownership));
+                heir.map(shard -> ApprovalRequests.giveAway(shard, slots, losers, ownership));
         if (approval.filter(o -> o.isTaken(spec.approved())).isPresent()) {
             ShardNode owner = heir.orElseThrow().primary();
             String reason = approval.get().reason();

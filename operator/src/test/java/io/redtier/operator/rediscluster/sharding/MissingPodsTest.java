@@ -102,6 +102,23 @@ class MissingPodsTest {
     }
 
     @Test
+    void slotsAreNotOfferedWithoutDataWhileTheirFormerPrimaryRuns() {
+        ModelCluster model = ShardsApprovalTest.formed(1, true);
+        Shard shard = SlotOwnership.of(model.view()).shards().get(1);
+        ModelServer former = ModelSteps.server(model, shard.primary());
+        former.side = 1;
+        model.settle();
+        model.stop(shard.replicas().get(0).node().ordinal());
+        former.side = 0;
+
+        assertThat(ShardsPlanner.plan(model.view(), model.spec).problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.approvals()).isEmpty());
+        assertThat(onlyRequest(reconcile(model, State.STOPPED, MINUTE)).what())
+                .startsWith("let " + shard.primary().pod());
+    }
+
+    @Test
     void aPrimaryThatHasMissedAFailoverCanGetTheLostSlots() {
         ModelCluster model = ShardsApprovalTest.formed(0, true);
         ModelServer lost = model.servers.get(1);
