@@ -81,9 +81,20 @@ final class Confirmation {
      * @param newEpoch whether the operator elects or confirms the primary now
      */
     List<String> unreachablePods(boolean newEpoch) {
-        Stream<String> earlier = recorded.stream()
-                .flatMap(epoch -> epoch.unreachable().stream().filter(pod -> hasNotFollowed(pod, epoch)));
+        Stream<String> earlier = recorded.map(
+                        epoch -> epoch.unreachable().stream().filter(pod -> hasNotFollowed(pod, epoch)))
+                .orElseGet(this::overruledByPredecessor);
         return (newEpoch ? Stream.concat(cutOff.all().stream(), earlier) : earlier).toList();
+    }
+
+    /** A copy that an election gave up must not win after a later failover, unless that failover undid the election. */
+    private Stream<String> overruledByPredecessor() {
+        List<String> histories =
+                List.of(primary.data().replicationId(), primary.data().previousReplicationId());
+        return view.nodes().stream()
+                .filter(node -> view.wasOverruled(node) && !view.wasOverruled(primary))
+                .filter(node -> !node.isUp() || !histories.contains(node.data().replicationId()))
+                .map(NodeView::pod);
     }
 
     private boolean hasNotFollowed(String pod, PrimaryEpoch epoch) {
