@@ -39,7 +39,10 @@ record SparePods(Set<String> inSync, Set<String> unready) {
      * @param down names of the pods that are absent, terminating or not ready
      */
     static SparePods of(RedisCluster cluster, ClusterObservation seen, Map<String, Pod> pods, Set<String> down) {
-        if (!ClusterSpec.managesDisruptionBudgets(cluster) || cluster.getSpec().getReplicas() == 0 || ClusterSpec.isPaused(cluster) || !isSteady(seen)) {
+        if (!ClusterSpec.managesDisruptionBudgets(cluster)
+                || cluster.getSpec().getReplicas() == 0
+                || ClusterSpec.isPaused(cluster)
+                || !isSteady(seen)) {
             return NONE;
         }
         List<NodeView> ready =
@@ -53,16 +56,21 @@ record SparePods(Set<String> inSync, Set<String> unready) {
         long needed = 1 + replicasToWrite(cluster);
         boolean needsEveryPrimary = ClusterSpec.isSharded(cluster) && shards.size() < MIN_PRIMARIES_FOR_FAILOVER;
         return new SparePods(
-                uids(shards.stream().filter(copies -> copies.size() > needed).flatMap(List::stream).filter(node -> !(needsEveryPrimary && node.isPrimary()))),
+                uids(shards.stream()
+                        .filter(copies -> copies.size() > needed)
+                        .flatMap(List::stream)
+                        .filter(node -> !(needsEveryPrimary && node.isPrimary()))),
                 uids(seen.nodes().stream()
                         .filter(node -> down.contains(node.pod()) && isSubjectToBudgets(pods.get(node.pod())))
-.filter(node -> !mayHoldUniqueWrites(cluster, node))));
+                        .filter(node -> !mayHoldUniqueWrites(cluster, node))));
     }
 
     /** A second primary may hold writes that no other pod has, and a Redis node that does not answer may be one. */
     private static boolean mayHoldUniqueWrites(RedisCluster cluster, NodeView node) {
         boolean unknown = node.state() == NodeView.State.UNREACHABLE || node.state() == NodeView.State.FOREIGN;
-        return unknown ? !ClusterSpec.isPersistent(cluster) : node.isPrimary() && node.data().keys() > 0;
+        return unknown
+                ? !ClusterSpec.isPersistent(cluster)
+                : node.isPrimary() && node.data().keys() > 0;
     }
 
     /** Returns the value of {@link Labels#BUDGET} for a pod; null if the pod stays in the permanent budget. */

@@ -211,9 +211,11 @@ final class FailoverPlanner {
     private void reassignUnseenSlots(String id, Slots slots) {
         List<ShardNode> replaced = ownership
                 .up()
-                .filter(node -> !node.slots().isEmpty() && node.slots().without(slots).isEmpty())
+                .filter(node ->
+                        !node.slots().isEmpty() && node.slots().without(slots).isEmpty())
                 .toList();
-        // A former primary becomes a replica as soon as it hears of its successor, and can then take over with its data.
+        // A former primary becomes a replica as soon as it hears of its successor, and can then take over with its
+        // data.
         if (replaced.stream().anyMatch(node -> node.entryOf(id).isPresent())) {
             problems.add(waitingForNodes(slots, List.of()));
             return;

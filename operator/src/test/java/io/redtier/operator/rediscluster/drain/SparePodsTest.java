@@ -1,11 +1,11 @@
 package io.redtier.operator.rediscluster.drain;
 
-import io.redtier.crds.rediscluster.PersistenceMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;
+import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ObservedNodes;
@@ -122,7 +122,10 @@ class SparePodsTest {
 
         assertThat(spare(seen, Set.of()).inSync())
                 .hasSize(2)
-                .containsExactlyInAnyOrderElementsOf(seen.nodes().stream().filter(node -> !node.isPrimary()).map(NodeView::uid).toList());
+                .containsExactlyInAnyOrderElementsOf(seen.nodes().stream()
+                        .filter(node -> !node.isPrimary())
+                        .map(NodeView::uid)
+                        .toList());
     }
 
     @Test
@@ -163,10 +166,10 @@ class SparePodsTest {
     }
 
     private SparePods withSentinels(NodeView replica, int sentinels) {
-return withSentinels(replica, STOPPED, sentinels);
-}
+        return withSentinels(replica, STOPPED, sentinels);
+    }
 
-private SparePods withSentinels(NodeView replica, NodeView down, int sentinels) {
+    private SparePods withSentinels(NodeView replica, NodeView down, int sentinels) {
         ClusterView all = ObservedNodes.view(cluster, List.of(PRIMARY, replica, down), PRIMARY.ip());
         ClusterObservation seen = ClusterObservation.of(
                 cluster, new ClusterView(all.nodes(), all.sentinels().subList(0, sentinels), "", ""), 3);
@@ -176,10 +179,10 @@ private SparePods withSentinels(NodeView replica, NodeView down, int sentinels) 
     private SimulatedShards shards(int replicas) {
         cluster = Specs.sharded();
         cluster.getSpec().setReplicas(replicas);
-return formed();
-}
+        return formed();
+    }
 
-private SimulatedShards formed() {
+    private SimulatedShards formed() {
         SimulatedShards shards = new SimulatedShards(ClusterSpec.shards(cluster));
         shards.scale(ClusterSpec.dataPods(cluster));
         for (int round = 0; round < 20; round++) {

@@ -24,7 +24,8 @@ class OverruledCopiesTest {
                 .view()
                 .withRecorded(Optional.of(afterFailover(UNREACHABLE, "shop-2")));
 
-        assertThat(Planner.plan(view, Views.spec()).primary().map(NodeView::pod)).contains("shop-0");
+        assertThat(Planner.plan(view, Views.spec()).primary().map(NodeView::pod))
+                .contains("shop-0");
     }
 
     @Test
