@@ -35,6 +35,17 @@ lists_operator() {
     END { exit !found }'
 }
 
+# Reads a reply to CLIENT LIST, and prints the address of each sentinel that has recently sent a command as the user $1.
+sentinel_addresses() {
+  awk -v user="user=$1" '
+    / name=sentinel-[0-9a-f]*-cmd / && / idle=[0-2] / && index($0 " ", " " user " ") {
+      address = substr($2, 6)
+      sub(/:[0-9]*$/, "", address)
+      if (substr(address, 1, 1) == "[") address = substr(address, 2, length(address) - 2)
+      print address
+    }'
+}
+
 # Sets $reached and $confirmed to yes or no, from $views. A sentinel that names another primary does not count as reached.
 count_votes() {
   answering=0 confirming=0 objecting=0

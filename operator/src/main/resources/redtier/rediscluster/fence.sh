@@ -71,11 +71,33 @@ park() {
   admin REPLICAOF 127.0.0.1 1 >/dev/null
 }
 
+# A sentinel demotes a second primary only after 8 s, in which it would learn of a failover. It does not wait if that Redis node was
+# already a primary when it last answered, as a former primary is for up to 10 s after its demotion. If the other sentinels promote that
+# node during a partition, it would copy this one as soon as the partition ends. A reset makes the sentinel wait again.
+reset_outdated_sentinels() {
+  # DNS may be on the other side of the partition. The user proves that a client is a sentinel.
+  sentinel_user=default
+  [ -z "$password" ] || sentinel_user=redtier-sentinel
+  # shellcheck disable=SC2046
+  set -- $(admin CLIENT LIST TYPE normal | sentinel_addresses "$sentinel_user")
+  [ $(($# * 2)) -le "$sentinel_count" ] || return 0
+  # A service mesh hides the addresses of clients.
+  for view in $views; do set -- "$@" "${view%%/*}"; done
+  for outdated; do
+    query_sentinel "$outdated" REPLICAS role-reported flags | grep -q '^master/.*s_down' || continue
+    [ "$(named_by "$outdated")" = "$POD_IP" ] || continue
+    [ "$(act "$outdated" 26379 SENTINEL RESET "$primary_name")" = 1 ] || continue
+    log "reset the sentinel $outdated, which could otherwise undo a failover when the partition ends"
+  done
+}
+
 # Runs for as long as this node is fenced, or a primary without a replica. The first pause gives the replicas and the sentinels time
 # to learn of a promotion.
 guard() {
   pause=2 confirmations=0
-  while sleep "$pause" && is_active && check_fence; do :; done
+  while sleep "$pause" && is_active && reached=yes && check_fence; do
+    [ "$reached" = yes ] || reset_outdated_sentinels
+  done
 }
 
 fenced=unknown

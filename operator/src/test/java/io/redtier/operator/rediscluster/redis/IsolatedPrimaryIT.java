@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import redis.clients.jedis.Protocol;
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -39,8 +40,12 @@ class IsolatedPrimaryIT {
     private Jedis client;
 
     private void start() throws IOException {
+        start("30s");
+    }
+
+    private void start(String downAfter) throws IOException {
         cluster.getSpec().setReplicas(1);
-        cluster.getSpec().getSentinel().setDownAfter("30s");
+        cluster.getSpec().getSentinel().setDownAfter(downAfter);
         shop = new LocalSentinels(directory, cluster);
         primary = shop.untilHealthy();
         replica = primary.equals("shop-0") ? "shop-1" : "shop-0";
@@ -182,6 +187,37 @@ class IsolatedPrimaryIT {
                 });
         MAJORITY.forEach(shop.pods::start);
         assertThat(shop.untilHealthy()).isEqualTo(replica);
+    }
+
+    @Test
+    void aSentinelThatLastSawTheSuccessorAsAPrimaryDoesNotDemoteItWhenThePartitionEnds() throws IOException {
+        start("5s");
+        try (Jedis sentinel = shop.openSentinel(SENTINELS.get(2));
+                Jedis successor = shop.open(replica)) {
+            sentinel.sendCommand(Protocol.Command.SENTINEL, "DEBUG", "INFO-PERIOD", "1000");
+            successor.replicaofNoOne();
+            successor.set("key", "after the failover");
+            await("the sentinel sees a second primary").atMost(PATIENCE).until(() -> seesSecondPrimary(sentinel));
+        }
+        signal(List.of(replica), "STOP");
+        MAJORITY.forEach(shop.pods::kill);
+        await("the fence").atMost(PATIENCE).until(() -> !acceptsWrites());
+        await("the sentinel's waiting time").during(LONG).atMost(PATIENCE).until(this::mustRejectWrites);
+
+        signal(List.of(replica), "CONT");
+
+        await("the successor keeps its writes")
+                .during(Duration.ofSeconds(4))
+                .atMost(LONG)
+                .untilAsserted(() -> {
+                    try (Jedis successor = shop.open(replica)) {
+                        assertThat(successor.get("key")).isEqualTo("after the failover");
+                    }
+                });
+    }
+
+    private static boolean seesSecondPrimary(Jedis sentinel) {
+        return sentinel.sentinelReplicas("shop").stream().anyMatch(node -> "master".equals(node.get("role-reported")));
     }
 
     private void signal(List<String> pods, String signal) {
