@@ -88,6 +88,20 @@ class ScriptObservationsTest {
 
     @ParameterizedTest
     @EnumSource
+    void onlyActiveClientsOfTheSentinelUserCountAsSentinels(ImageTools tools) {
+        String printed = new Shell(tools, directory).run("""
+                . "$config/fence-rules.sh"
+                printf 'id=3 addr=%s:40000 laddr=10.0.0.9:6379 name=sentinel-d0968216-%s age=60 idle=%s user=%s redir=-1\\n' \
+                  10.0.0.1 cmd 1 redtier-sentinel '[fd00::2]' cmd 0 redtier-sentinel 10.0.0.3 pubsub 0 redtier-sentinel \
+                  10.0.0.4 cmd 12 redtier-sentinel 10.0.0.5 cmd 0 client 10.0.0.6 cmd 0 redtier-sentinel2 |
+                  sentinel_addresses redtier-sentinel
+                """);
+
+        assertThat(printed.lines()).containsExactly("10.0.0.1", "fd00::2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void filesOfTheSameSecondAreOrdered(ImageTools tools) throws IOException {
         Files.createDirectory(directory.resolve("appendonlydir"));
         write("appendonlydir/appendonly.aof.manifest", "file base seq 1 type b\n", 0);
