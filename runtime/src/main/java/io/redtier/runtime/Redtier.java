@@ -379,6 +379,21 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sets the context class loader of the loaders, handlers and listeners that run on the library's threads. The
+         * default is that of the thread that calls {@link #build}.
+         */
+        public Builder classLoader(ClassLoader loader) {
+            settings.classLoader = Objects.requireNonNull(loader, "classLoader");
+            return this;
+        }
+
+        /** Sets how a caller's thread-local variables reach a load on another thread. By default, none do. */
+        public Builder contextPropagation(ContextPropagation propagation) {
+            settings.contextPropagation = Objects.requireNonNull(propagation, "contextPropagation");
+            return this;
+        }
+
         /** Sets where spans are reported. By default, the library uses the OpenTelemetry agent if the JVM has one. */
         public Builder tracing(RedtierTracing tracing) {
             return tracer(Objects.requireNonNull(tracing, "tracing").tracing);

@@ -31,6 +31,10 @@ final class RedtierSettings {
     DeclaredPolicies declared;
     /** Null selects the OpenTelemetry agent, if there is one. */
     Tracing tracing;
+    /** Null selects the context class loader of the thread that builds the instance. */
+    ClassLoader classLoader;
+    /** Null propagates nothing. */
+    ContextPropagation contextPropagation;
 
     ObjectCacheSettings objectCaches = ObjectCacheSettings.DEFAULT;
 
