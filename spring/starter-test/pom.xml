@@ -159,13 +159,6 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Its presence changes how Reactor treats thread-locals. -->
-        <exclusion>
-          <groupId>io.micrometer</groupId>
-          <artifactId>context-propagation</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -96,13 +96,6 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing</artifactId>
       <scope>provided</scope>
-      <exclusions>
-        <!-- Its presence changes how Reactor treats thread-locals. -->
-        <exclusion>
-          <groupId>io.micrometer</groupId>
-          <artifactId>context-propagation</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
