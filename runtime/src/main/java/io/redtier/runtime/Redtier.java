@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.client.HandleFactory;
 import io.redtier.runtime.client.WorkerRegistry;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
@@ -64,14 +65,15 @@ public final class Redtier implements AutoCloseable {
                 PayloadFormat.of(json, settings.allowLossyPayloads),
                 settings.meters,
                 settings.time,
-                settings.limitsInMemory);
+                settings.limitsInMemory,
+                new AppContext(settings.classLoader, settings.contextPropagation));
         handles.limitNearCaches(settings.nearCacheBytes);
         handles.workers().shutdownTimeout(settings.workerShutdownTimeout);
         this.policies = handles.policies();
         this.objectCaches = handles.objectCaches(settings.objectCaches, traced.tracing());
         policies.reportUntrustedProxies(settings.untrustedProxies);
         policies.reports().gatewayCalls(settings.gatewayCalls);
-        settings.listeners.forEach(policies::addListener);
+        settings.listeners.forEach(this::onPolicyChange);
         if (settings.document != null) {
             policies.offer("the application", settings.document);
         } else {
@@ -172,6 +174,12 @@ public final class Redtier implements AutoCloseable {
     @ApiStatus.Internal
     public TracedHandles traced() {
         return traced;
+    }
+
+    /** Returns what runs the application's code on other threads. Not for applications. */
+    @ApiStatus.Internal
+    public AppContext appContext() {
+        return handles.app();
     }
 
     /** Returns the memory budget of the near caches. Not for applications. */
@@ -293,7 +301,7 @@ public final class Redtier implements AutoCloseable {
      * must return quickly.
      */
     public void onPolicyChange(Consumer<PolicyDocument> listener) {
-        policies.addListener(listener);
+        policies.addListener(appContext().isolated(listener));
     }
 
     /** Returns the current health of this instance, without a call to Redis. */

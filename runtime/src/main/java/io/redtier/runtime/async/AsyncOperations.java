@@ -1,6 +1,8 @@
 package io.redtier.runtime.async;
 
 import io.redtier.runtime.Time;
+import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.redis.AsyncCalls;
 import java.time.Duration;
 import java.util.Set;
@@ -12,8 +14,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,13 +29,25 @@ public final class AsyncOperations implements AutoCloseable {
     private static final int MAX_OPEN = 100_000;
 
     private final ScheduledExecutorService timer = Time.system().scheduler("redtier-async-timer", 1);
-    private final Callbacks callbacks = new Callbacks(timer);
-    private final AsyncCalls calls = new AsyncCalls(callbacks, timer);
+    private final Callbacks threads = new Callbacks(timer);
+    private final AppContext app;
+    private final Executor callbacks;
+    private final AsyncCalls calls;
     /** Each fails an operation under way. */
     private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger count = new AtomicInteger();
     private volatile boolean closed;
+
+    public AsyncOperations(AppContext app) {
+        this.app = app;
+        this.callbacks = app.on(threads);
+        this.calls = new AsyncCalls(callbacks, timer);
+    }
+
+    public AppContext app() {
+        return app;
+    }
 
     /** Calls Redis; its futures are completed by {@link #callbacks}. */
     public AsyncCalls calls() {
@@ -41,6 +57,49 @@ public final class AsyncOperations implements AutoCloseable {
     /** Runs what comes after a call, also of the application. */
     public Executor callbacks() {
         return callbacks;
+    }
+
+    /** Runs a task among the {@link #callbacks}, with the context of the calling thread. */
+    public void executeForCaller(Runnable task) {
+        CapturedContext context = app.captureForCall();
+        callbacks.execute(() -> context.run(task));
+    }
+
+    /**
+     * Returns a stage whose dependents have the context of the calling thread, because they may start a load.
+     *
+     * @param needsContext selects the results that are worth a further task
+     */
+    public <T> CompletableFuture<T> continueForCaller(CompletableFuture<T> stage, Predicate<T> needsContext) {
+        if (stage.isDone() || !app.propagates()) {
+            return stage;
+        }
+        CapturedContext context = app.captureForCall();
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Future<?> unused = stage.whenComplete((value, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else if (needsContext.test(value)) {
+                executeOnce(() -> context.run(() -> result.complete(value)));
+            } else {
+                result.complete(value);
+            }
+        });
+        return result;
+    }
+
+    /** Runs a task that {@link #close} must not discard, because a caller waits for it. */
+    private void executeOnce(Runnable task) {
+        AtomicBoolean started = new AtomicBoolean();
+        Runnable once = () -> {
+            if (started.compareAndSet(false, true)) {
+                task.run();
+            }
+        };
+        callbacks.execute(once);
+        if (closed) {
+            once.run();
+        }
     }
 
     /** Runs a task among the {@link #callbacks} after a while; null: never, since this is closed. */
@@ -116,6 +175,6 @@ public final class AsyncOperations implements AutoCloseable {
         open.forEach(callbacks::execute);
         timer.shutdownNow();
         calls.close();
-        callbacks.close();
+        threads.close();
     }
 }

@@ -7,12 +7,12 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.Miss.Next;
+import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.redis.ScriptValues;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +28,14 @@ final class AsyncLoads {
 
     /** Gets the value of a miss. A caller that need not wait continues in the calling thread. */
     <T> CompletableFuture<Lookup<T>> load(Miss<T> miss, Supplier<Next<T>> first, AsyncCacheLoader<? extends T> loader) {
-        return new Run<>(miss, load -> lead(miss, load, loader), Function.<Lookup<T>>identity()).run(first);
+        CapturedContext context = operations.app().captureForCall();
+        return context.inCaller(() -> load(miss, first, loader, context));
+    }
+
+    /** Gets the value of a miss for a call that has left its caller's thread. */
+    <T> CompletableFuture<Lookup<T>> load(
+            Miss<T> miss, Supplier<Next<T>> first, AsyncCacheLoader<? extends T> loader, CapturedContext context) {
+        return new Run<>(miss, load -> lead(miss, load, loader, context), Function.<Lookup<T>>identity()).run(first);
     }
 
     /** As {@link #load}, for a caller that gets a lease and runs the load itself. */
@@ -133,18 +140,13 @@ final class AsyncLoads {
     }
 
     /** As {@link BlockingLoads#lead}. */
-    <T> CompletableFuture<Lookup<T>> lead(Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader) {
+    <T> CompletableFuture<Lookup<T>> lead(Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader, CapturedContext context) {
         if (!miss.granted()) {
             miss.origin().meters().count(CacheMeters.Event.BYPASS);
         }
         long start = System.nanoTime();
-        CompletableFuture<T> loaded;
-        try {
-            loaded = call(load, miss.key(), loader);
-        } catch (RuntimeException | Error e) {
-            loaded = CompletableFuture.failedFuture(e);
-        }
-        return loaded.thenCompose(
+        AsyncLoaderCall<T> call = new AsyncLoaderCall<>(load, context, operations.callbacks());
+        CompletableFuture<Lookup<T>> result = call.result().thenCompose(
                         value -> store(miss, value, System.nanoTime() - start).thenApply(stored -> {
                             miss.share(load, value, stored);
                             return miss.loaded(value);
@@ -154,32 +156,15 @@ final class AsyncLoads {
                             load.fail(AsyncOperations.cause(failure));
                             return CompletableFuture.failedFuture(AsyncOperations.cause(failure));
                         }));
+        // Last, so that the tagger and the expiry run where the result is completed, with the context.
+        call.start(miss.key(), loader);
+        return result;
     }
 
     private <T> CompletableFuture<?> endFailed(Miss<T> miss, Load load, Throwable failure) {
         boolean answer = miss.failed(failure);
         load.freeSlot();
         return answer ? write(miss.lease(), null) : release(miss);
-    }
-
-    /** The loader's value, or its failure, among the callbacks: its own thread may be one that must not be held up. */
-    private <T> CompletableFuture<T> call(Load load, String key, AsyncCacheLoader<? extends T> loader) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        CompletionStage<? extends T> stage = load.call(() -> loader.load(key));
-        if (stage == null) {
-            throw new IllegalStateException("the loader returned null; return a CompletionStage, and"
-                    + " complete it with null if the value does not exist");
-        }
-        CompletionStage<?> unused =
-                stage.whenComplete((value, failure) -> operations.callbacks().execute(() -> {
-                    if (failure == null) {
-                        load.freeSlot();
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(AsyncOperations.cause(failure));
-                    }
-                }));
-        return result;
     }
 
     /** Gives whether the value is stored. */
@@ -229,7 +214,8 @@ final class AsyncLoads {
             CacheSnapshot<T> snapshot,
             String key,
             ValueCodec.Decoded<T> served,
-            AsyncCacheLoader<? extends T> loader) {
+            AsyncCacheLoader<? extends T> loader,
+            CapturedContext context) {
         long left = served.value() == null ? -1 : refresher.begin(snapshot, key, served.metadata());
         if (left < 0) {
             return;
@@ -247,7 +233,7 @@ final class AsyncLoads {
                                 CacheStore.REFRESH,
                                 lease.store().refreshCall(lease.owner(), snapshot.lease(), left))
                         .thenCompose(granted -> ScriptValues.isOne(granted)
-                                ? lead(Miss.refreshing(lease), load, loader)
+                                ? lead(Miss.refreshing(lease), load, loader, context)
                                         .thenAccept(loaded -> snapshot.meters().count(CacheMeters.Event.REFRESH))
                                 : CompletableFuture.<Void>completedFuture(null)))
                 .whenComplete((done, failure) -> {

@@ -8,6 +8,7 @@ import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.redis.KeyLength;
@@ -71,12 +72,13 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                 return CompletableFuture.completedFuture(near);
             }
             Caller caller = Caller.now();
+            CapturedContext context = operations.app().captureForCall();
             return read(snapshot, key, loader).handle(ReadResult<T>::new).thenCompose(read -> {
                 if (read.found() != null) {
                     return CompletableFuture.completedFuture(read.found());
                 }
                 Miss<T> miss = Miss.of(snapshot, key, caller);
-                return loads.load(miss, () -> begin(miss, read.failure()), loader);
+                return loads.load(miss, () -> begin(miss, read.failure()), loader, context);
             });
         });
     }
@@ -91,6 +93,9 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             CacheSnapshot<T> snapshot, String key, AsyncCacheLoader<? extends T> loader) {
         CacheStore store = snapshot.store(key);
         NearCache.Mark mark = snapshot.mark(key);
+        CapturedContext context = EarlyRefresh.isActive(snapshot.policy())
+                ? operations.app().captureForRefresh()
+                : CapturedContext.NONE;
         CompletableFuture<Void> generation =
                 snapshot.refresh(operations, snapshot.policy().readFrom());
         return operations
@@ -102,7 +107,7 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
                         return null;
                     }
                     snapshot.keepNear(key, store, mark, found);
-                    loads.refreshIfDue(refresher, snapshot, key, found, loader);
+                    loads.refreshIfDue(refresher, snapshot, key, found, loader, context);
                     return snapshot.hit(found);
                 });
     }
@@ -144,7 +149,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             CompletableFuture<Void> refresh = snapshot.refresh(operations, ReadFrom.Primary);
             // An invalidation must also wait for a put that is still waiting for the generation.
             Runnable ended = snapshot.pending().puts().begin(key);
-            return refresh.exceptionally(unavailable -> null)
+            return operations
+                    .continueForCaller(refresh.exceptionally(unavailable -> null), refreshed -> true)
                     .thenCompose(refreshed -> put(snapshot, key, value, tagPosition.join()))
                     .whenComplete((stored, failure) -> ended.run());
         });

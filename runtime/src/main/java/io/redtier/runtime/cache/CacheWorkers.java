@@ -2,6 +2,9 @@ package io.redtier.runtime.cache;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.context.CapturedContext;
+import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.invalidation.PendingInvalidations;
@@ -17,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +42,7 @@ public final class CacheWorkers implements AutoCloseable {
 
     private final PolicyStore policies;
     private final NearHits nearHits;
+    private final AppContext app;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final PendingInvalidations pending;
@@ -57,7 +60,8 @@ public final class CacheWorkers implements AutoCloseable {
      * @param policies gives the clusters' connections
      * @param time     clock of the lease renewals
      */
-    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits, MeterRegistry registry) {
+    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits, MeterRegistry registry, AppContext app) {
+        this.app = app;
         this.policies = policies;
         this.nearHits = nearHits;
         this.notCached = new NotCachedReasons(time.clock());
@@ -129,9 +133,9 @@ public final class CacheWorkers implements AutoCloseable {
         return notCached;
     }
 
-    /** Runs background loads; rejects while too many wait. */
-    Executor loaders() {
-        return loaders;
+    /** Returns a refresher whose loads run in the background, and are rejected while too many wait. */
+    Refresher newRefresher() {
+        return new Refresher(app.on(loaders), app::captureForRefresh);
     }
 
     /** Extends the leases of writers. */
@@ -139,24 +143,24 @@ public final class CacheWorkers implements AutoCloseable {
         return renewals;
     }
 
-    /** Runs a long task in its own thread. */
+    /** Runs a warm-up in its own thread, with the caller's context. */
     <R> CompletableFuture<R> start(String name, Callable<R> task) {
         CompletableFuture<R> result = new CompletableFuture<>();
-        Thread thread = DaemonThreads.create(
-                () -> {
+        CapturedContext context = app.captureForWarmUp();
+        Runnable work = () -> {
                     try {
                         result.complete(task.call());
                     } catch (InterruptedException e) {
                         result.cancel(false);
                     } catch (Throwable e) {
                         // Errors, too, must reach the caller that waits for the result.
-                        LOG.warn("{} failed: {}", name, e.getMessage());
+                        LOG.warn("{} failed: {}", name, FailureText.of(e));
                         result.completeExceptionally(e);
                     } finally {
                         threads.remove(Thread.currentThread());
                     }
-                },
-                name);
+                };
+        Thread thread = DaemonThreads.create(() -> app.run(() -> context.run(work)), name);
         threads.add(thread);
         thread.start();
         return result;

@@ -60,7 +60,7 @@ public final class GatedCalls {
 
     /** As {@link #call}, for a method that returns a stage. */
     public <R> CompletableFuture<R> callAsync(Caller caller, Supplier<CompletionStage<R>> method) {
-        return acquire(caller).thenCompose(load -> {
+        return operations.continueForCaller(acquire(caller), load -> true).thenCompose(load -> {
             try {
                 return load.call(method).whenComplete((value, failure) -> load.abandon());
             } catch (Throwable e) {

@@ -10,6 +10,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +34,7 @@ public final class LabeledCache {
     private final AsyncOperations operations;
     private final AsyncLoads loads;
     /** Refreshes in the thread of the caller, whose context the method may need. */
-    private final Refresher refresher = new Refresher(Runnable::run);
+    private final Refresher refresher = new Refresher(Runnable::run, () -> CapturedContext.NONE);
 
     private final PolicyCache<LabeledEntry> blocking;
     private final AsyncPolicyCache<LabeledEntry> async;
@@ -63,6 +65,11 @@ public final class LabeledCache {
     /** Returns the cache for callers that must not block. Loaders run in threads of the library. */
     public AsyncCache<LabeledEntry> async() {
         return async;
+    }
+
+    /** Performs {@link AsyncOperations#continueForCaller}. */
+    public <T> CompletableFuture<T> continueForCaller(CompletionStage<T> stage, Predicate<T> needsContext) {
+        return operations.continueForCaller(stage.toCompletableFuture(), needsContext);
     }
 
     /** Returns the way to run a method without stampede protection. */
@@ -196,7 +203,7 @@ public final class LabeledCache {
             LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
             if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
                 started = true;
-                Future<?> unused = loads.lead(Miss.refreshing(lease), load, loader)
+                Future<?> unused = loads.lead(Miss.refreshing(lease), load, loader, CapturedContext.NONE)
                         .whenComplete((loaded, failure) -> {
                             if (failure == null) {
                                 meters.count(Event.REFRESH);

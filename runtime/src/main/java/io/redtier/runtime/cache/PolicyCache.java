@@ -60,7 +60,7 @@ public final class PolicyCache<T> implements Cache<T> {
         this.codec = new ValueCodec<>(json, type);
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
         this.workers = workers;
-        this.refresher = new Refresher(workers.loaders());
+        this.refresher = workers.newRefresher();
     }
 
     /** @param codec reads single fields; null if {@link #getField} is never called */

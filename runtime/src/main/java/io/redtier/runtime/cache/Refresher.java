@@ -3,6 +3,8 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.context.CapturedContext;
+import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Load;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +25,16 @@ final class Refresher {
     private static final Logger LOG = LoggerFactory.getLogger(Refresher.class);
 
     private final Executor executor;
+    private final Supplier<CapturedContext> contexts;
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /** @param executor where loaders run; may reject */
-    Refresher(Executor executor) {
+    /**
+     * @param executor where loaders run; may reject
+     * @param contexts captures the reader's context for the executor's thread
+     */
+    Refresher(Executor executor, Supplier<CapturedContext> contexts) {
+        this.contexts = contexts;
         this.executor = executor;
     }
 
@@ -45,7 +53,16 @@ final class Refresher {
             return;
         }
         try {
-            executor.execute(() -> refresh(snapshot, key, left, loader));
+            CapturedContext context = contexts.get();
+            executor.execute(() -> {
+                try {
+                    context.run(() -> refresh(snapshot, key, left, loader));
+                } catch (RuntimeException e) {
+                    failed(snapshot, e);
+                } finally {
+                    end(key);
+                }
+            });
         } catch (RejectedExecutionException e) {
             end(key);
             snapshot.meters().count(Event.REFRESH_REJECTED);
@@ -77,7 +94,6 @@ final class Refresher {
     private <T> void refresh(CacheSnapshot<T> snapshot, String key, long left, CacheLoader<? extends T> loader) {
         Load load = tryStart(snapshot, key);
         if (load == null) {
-            end(key);
             return;
         }
         try {
@@ -87,11 +103,8 @@ final class Refresher {
                 snapshot.meters().count(Event.REFRESH);
             }
             warned.set(false);
-        } catch (RuntimeException e) {
-            failed(snapshot, e);
         } finally {
             load.abandon();
-            end(key);
         }
     }
 
@@ -114,7 +127,7 @@ final class Refresher {
             LOG.warn(
                     "cache \"{}\" could not refresh a value; the old value is served until it expires: {}",
                     snapshot.name(),
-                    cause.getMessage());
+                    FailureText.of(cause));
         }
     }
 }

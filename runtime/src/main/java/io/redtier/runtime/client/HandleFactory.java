@@ -23,6 +23,7 @@ import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.cache.NearHits;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.PayloadFormat;
@@ -73,6 +74,7 @@ public final class HandleFactory implements AutoCloseable {
 
     private final MeterRegistry meters;
     private final Time time;
+    private final AppContext app;
     private final BackgroundTasks backgroundTasks;
     private final PolicyStore policies;
     private final CacheWorkers cacheWorkers;
@@ -103,7 +105,8 @@ public final class HandleFactory implements AutoCloseable {
             PayloadFormat payloads,
             MeterRegistry registry,
             Time time,
-            boolean limitsInMemory) {
+            boolean limitsInMemory,
+            AppContext app) {
         // Besides those of the application's registry: they are what an instance reports to the operator.
         SimpleMeterRegistry own = new SimpleMeterRegistry();
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
@@ -112,9 +115,10 @@ public final class HandleFactory implements AutoCloseable {
         this.meters = new CompositeMeterRegistry().add(registry).add(own);
         this.time = time;
         this.scheduledRuns = new ScheduledRuns(this::lock, connections.retryFor());
-        this.backgroundTasks = new BackgroundTasks(time);
+        this.backgroundTasks = new BackgroundTasks(time, app);
+        this.app = app;
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
-        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own), meters);
+        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own), meters, app);
         this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
         InMemoryDecisions inMemory =
                 new InMemoryDecisions(limitsInMemory, policies, backgroundTasks.operations, meters, time);
@@ -128,6 +132,10 @@ public final class HandleFactory implements AutoCloseable {
         backgroundTasks.running.add(limiter.heldPermits());
         backgroundTasks.running.add(cacheWorkers);
         policies.addListener(document -> earlier.follow(policies.current()));
+    }
+
+    public AppContext app() {
+        return app;
     }
 
     public PolicyStore policies() {
@@ -180,7 +188,8 @@ public final class HandleFactory implements AutoCloseable {
                 changes(name, type),
                 backgroundTasks.partitionLeases,
                 meters,
-                workers().members());
+                workers().members(),
+                app);
     }
 
     private <T> PolicyCache<T> values(String requested, JavaType type) {
@@ -225,7 +234,7 @@ public final class HandleFactory implements AutoCloseable {
                 name -> new LabeledCache(name, policies, meters, cacheWorkers, backgroundTasks.operations, time),
                 (name, type) -> new WriteBehindCache<>(values(name, type), changes(name, type)),
                 policies::signingKey,
-                backgroundTasks.operations.callbacks());
+                backgroundTasks.operations::executeForCaller);
         return new ObjectCaches(parts, cacheJson, settings, time, tracing);
     }
 
@@ -260,12 +269,13 @@ public final class HandleFactory implements AutoCloseable {
                 backgroundTasks.notifier,
                 new QueueMeters(meters, name),
                 tracing,
-                workers().members());
+                workers().members(),
+                app);
     }
 
     /** @param policy its name, or {@code <namespace>/<name>}; null: the only one */
     public RedisData redis(String policy) {
-        return new PrefixedData(() -> policies.current().place(policy), backgroundTasks.running);
+        return new PrefixedData(() -> policies.current().place(policy), backgroundTasks.running, app);
     }
 
     @Override
@@ -295,11 +305,12 @@ public final class HandleFactory implements AutoCloseable {
         final WorkerRegistry workers = new WorkerRegistry();
 
         /** Has no threads until it is used. */
-        final AsyncOperations operations = new AsyncOperations();
+        final AsyncOperations operations;
 
-        BackgroundTasks(Time time) {
+        BackgroundTasks(Time time, AppContext app) {
+            operations = new AsyncOperations(app);
             renewals = time.scheduler("redtier-lock-renewal", ScheduledCalls.THREADS);
-            locks = new LockServices(time, renewals);
+            locks = new LockServices(time, renewals, app);
             running.add(operations);
         }
 

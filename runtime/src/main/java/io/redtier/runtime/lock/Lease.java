@@ -5,6 +5,7 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
@@ -53,6 +54,7 @@ final class Lease implements LockHandle, ManualLease {
     private final Time time;
     private final ScheduledCalls maintenance;
     private final OrphanedLockOwners orphans;
+    private final AppContext app;
     /** Changes are guarded by this. */
     private volatile ProcessLock held;
 
@@ -68,15 +70,15 @@ final class Lease implements LockHandle, ManualLease {
             ProcessLock held,
             Issuer issuer,
             Time time,
-            ScheduledCalls maintenance,
-            OrphanedLockOwners orphans,
+            LockServices services,
             LockMeters meters) {
         this.held = held;
         this.issuer = issuer;
         this.time = time;
         this.acquiredAt = time.nanoTime();
-        this.maintenance = maintenance;
-        this.orphans = orphans;
+        this.maintenance = services.maintenance();
+        this.orphans = services.orphans();
+        this.app = services.app();
         this.meters = meters;
         held.lock().noteHeld(held.policy().lease());
         if (held.policy().renew()) {
@@ -275,10 +277,10 @@ final class Lease implements LockHandle, ManualLease {
             return;
         }
         try {
-            DaemonThreads.create(listener, "redtier-lock-lost").start();
+            DaemonThreads.create(() -> app.runIsolated(listener), "redtier-lock-lost").start();
         } catch (OutOfMemoryError e) {
             // No thread is available: delaying other renewals is better than losing this notification.
-            listener.run();
+            app.runIsolated(listener);
         }
     }
 

@@ -153,7 +153,7 @@ public final class LeaseLock implements Lock, Lease.Issuer {
 
     Lease lease(ProcessLock held, Lease.Issuer issuer) {
         meters.count("acquired");
-        return new Lease(held, issuer, time, services.maintenance(), services.orphans(), meters);
+        return new Lease(held, issuer, time, services, meters);
     }
 
     /** Hands it to the thread that has waited longest; false if none waits or the policy has changed. */

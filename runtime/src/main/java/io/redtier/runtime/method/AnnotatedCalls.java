@@ -121,11 +121,11 @@ public final class AnnotatedCalls {
     }
 
     /** What follows runs in a pool: the thread of the timer is that of all time-outs. */
-    private static CompletableFuture<Void> turn(Duration delay) {
+    private CompletableFuture<Void> turn(Duration delay) {
         return delay.isZero()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, TURNS));
+                        () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, redtier.appContext().on(TURNS)));
     }
 
     /** Takes the lock without a thread; closing the handle does not wait either. */

@@ -43,7 +43,7 @@ public final class ScheduledCalls {
             Object result = HeldLocks.call(name, run.lock(), method);
             if (result instanceof CompletionStage<?> stage) {
                 continues = true;
-                return stage.whenCompleteAsync((value, failure) -> run.end(), WAITING);
+                return stage.whenCompleteAsync((value, failure) -> run.end(), waiting());
             }
             return result;
         } finally {
@@ -51,6 +51,10 @@ public final class ScheduledCalls {
                 run.end();
             }
         }
+    }
+
+    private Executor waiting() {
+        return redtier.appContext().on(WAITING);
     }
 
     private static Object emptyResult(Class<?> type) {
@@ -68,12 +72,12 @@ public final class ScheduledCalls {
 
     /** Begins a run without blocking; the result is empty if this instance skips the tick. */
     public CompletableFuture<Optional<Run>> beginLater(Locked lock, Object key, Tick tick) {
-        return CompletableFuture.supplyAsync(() -> begin(lock, key, tick), WAITING);
+        return CompletableFuture.supplyAsync(() -> begin(lock, key, tick), waiting());
     }
 
     /** Ends the result of {@link #beginLater} without blocking, also if it has failed or is not complete yet. */
     public CompletionStage<Void> endLater(CompletionStage<Optional<Run>> begun) {
         return begun.exceptionally(failure -> Optional.empty())
-                .thenAcceptAsync(run -> run.ifPresent(Run::end), WAITING);
+                .thenAcceptAsync(run -> run.ifPresent(Run::end), waiting());
     }
 }

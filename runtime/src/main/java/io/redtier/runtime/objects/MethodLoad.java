@@ -60,15 +60,16 @@ final class MethodLoad {
     private CompletionStage<Boolean> invalidate(boolean mayBlock) {
         return mayBlock
                 ? CompletableFuture.completedFuture(entries.redis().blocking().invalidate(key.text()))
-                : entries.redis().async().invalidate(key.text());
+                : entries.redis().continueForCaller(entries.redis().async().invalidate(key.text()), done -> true);
     }
 
     private CompletionStage<Lookup<Object>> attemptAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         AsyncCacheLoader<LabeledEntry> loader = text -> method.get().thenApply(this::loaded);
-        return (mayBlock
+        CompletionStage<Lookup<Object>> attempt = (mayBlock
                         ? entries.redis().getInCallingThread(key.text(), loader)
                         : entries.redis().async().get(key.text(), loader))
                 .thenApply(this::outcome);
+        return entries.redis().continueForCaller(attempt, found -> found == null);
     }
 
     private LabeledEntry loaded(Object value) {

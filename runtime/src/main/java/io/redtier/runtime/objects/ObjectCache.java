@@ -113,7 +113,7 @@ public sealed class ObjectCache permits TracedObjectCache {
      * @param mayBlock whether the calling thread may wait for Redis. It never waits for the {@code loadLimit}
      */
     public CompletableFuture<Read> readAsync(Object key, boolean mayBlock) {
-        return splitRead(key).readAsync(mayBlock);
+        return redis.continueForCaller(splitRead(key).readAsync(mayBlock), read -> read.hit() == null);
     }
 
     private SplitRead splitRead(Object key) {

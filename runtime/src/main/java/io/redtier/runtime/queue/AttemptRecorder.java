@@ -92,7 +92,21 @@ final class AttemptRecorder {
                 work.queue(),
                 end == AttemptEnd.DEAD ? "failed permanently" : spared ? "was returned to the queue" : "failed",
                 text);
-        LOG.debug("job {} failed with this error", job.id(), error);
+        logStackTrace(end, error);
         return true;
+    }
+
+    /** Warns only of a dead job whose handler ran in this process. The sidecar's asynchronous handlers call another one. */
+    private void logStackTrace(AttemptEnd end, Throwable error) {
+        try {
+            if (end == AttemptEnd.DEAD && !job.timedOut() && !work.isAsync() && !(error instanceof UnreadablePayload)) {
+                LOG.warn("job {} of queue \"{}\" is a dead letter because of this error", job.id(), work.queue(), error);
+            } else {
+                LOG.debug("job {} failed with this error", job.id(), error);
+            }
+        } catch (RuntimeException e) {
+            // The attempt is already recorded, so an exception that cannot be printed must not cause a retry.
+            LOG.debug("the error of job {} cannot be printed", job.id());
+        }
     }
 }

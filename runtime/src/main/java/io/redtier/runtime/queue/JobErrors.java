@@ -2,13 +2,12 @@ package io.redtier.runtime.queue;
 
 import io.redtier.runtime.DoNotRetryException;
 import io.redtier.runtime.RetryLaterException;
+import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.json.UnreadableData;
 import java.time.Duration;
 
 /** Describes why an attempt of a job failed. Pure functions. */
 final class JobErrors {
-    private static final int MAX_LENGTH = 1000;
-
     private JobErrors() {}
 
     /** Why the thread of a handler was interrupted. */
@@ -36,16 +35,6 @@ final class JobErrors {
                 || error instanceof RetryLaterException
                 || error instanceof DoNotRetryException
                 || error instanceof WorkerTerminatingException;
-        String text = isReason ? error.getMessage() : describe(error);
-        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
-    }
-
-    private static String describe(Throwable error) {
-        try {
-            return error.toString();
-        } catch (RuntimeException e) {
-            // Thrown by toString of the application's exception.
-            return error.getClass().getName();
-        }
+        return isReason ? FailureText.withRootCause(error.getMessage(), error) : FailureText.of(error);
     }
 }

@@ -72,9 +72,9 @@ final class JobRun<T> {
         if (claimed.timedOut()) {
             ended(new IOException("its worker died, or was silent for longer than visibilityTimeout"), handled);
         } else if (work.isAsync()) {
-            var unused = handleAsync().whenComplete((done, failure) -> ended(failure, handled));
+            var unused = work.app().callIsolated(this::handleAsync).whenComplete((done, failure) -> ended(failure, handled));
         } else {
-            ended(handle(), handled);
+            ended(work.app().callIsolated(this::handle), handled);
         }
     }
 

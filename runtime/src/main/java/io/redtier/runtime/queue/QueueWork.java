@@ -1,6 +1,7 @@
 package io.redtier.runtime.queue;
 
 import io.redtier.runtime.JobHandler;
+import io.redtier.runtime.context.AppContext;
 
 /**
  * What all runs of one queue's workers share.
@@ -15,6 +16,7 @@ record QueueWork<T>(
         AsyncJobHandler<? super T> asyncHandler,
         JobIntake intake,
         QueueMeters meters,
+        AppContext app,
         DeadLetterOverflow overflow) {
 
     QueueWork(
@@ -23,8 +25,9 @@ record QueueWork<T>(
             JobHandler<? super T> handler,
             AsyncJobHandler<? super T> asyncHandler,
             JobIntake intake,
-            QueueMeters meters) {
-        this(queue, codec, handler, asyncHandler, intake, meters, new DeadLetterOverflow(queue, meters));
+            QueueMeters meters,
+            AppContext app) {
+        this(queue, codec, handler, asyncHandler, intake, meters, app, new DeadLetterOverflow(queue, meters));
     }
 
     boolean isAsync() {

@@ -9,6 +9,7 @@ import io.redtier.runtime.NewJob;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.QueueStats;
 import io.redtier.runtime.Workers;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.policy.ActivePolicy;
@@ -45,6 +46,7 @@ public final class StreamQueue<T> implements Queue<T> {
     private final QueueMeters meters;
     private final JobSpans spans;
     private final Set<AutoCloseable> running;
+    private final AppContext app;
 
     /**
      * @param name     the queue's name in the document
@@ -63,7 +65,8 @@ public final class StreamQueue<T> implements Queue<T> {
             PubSubNotifier notifier,
             QueueMeters meters,
             Tracing tracing,
-            Set<AutoCloseable> running) {
+            Set<AutoCloseable> running,
+            AppContext app) {
         this.name = name;
         this.codec = new JobCodec<>(name, json, type);
         this.policies = policies;
@@ -71,6 +74,7 @@ public final class StreamQueue<T> implements Queue<T> {
         this.meters = meters;
         this.spans = new JobSpans(name, tracing);
         this.running = running;
+        this.app = app;
     }
 
     @Override
@@ -132,12 +136,12 @@ public final class StreamQueue<T> implements Queue<T> {
         if (handler == null) {
             throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
-        return start(new QueueWork<>(name, codec, spans.traced(handler), null, intake, meters));
+        return start(new QueueWork<>(name, codec, spans.traced(handler), null, intake, meters, app));
     }
 
     /** Starts workers that hold no thread while a job runs. */
     public StreamWorkers<T> workAsync(AsyncJobHandler<? super T> handler, JobIntake intake) {
-        return start(new QueueWork<>(name, codec, null, spans.tracedAsync(handler), intake, meters));
+        return start(new QueueWork<>(name, codec, null, spans.tracedAsync(handler), intake, meters, app));
     }
 
     private StreamWorkers<T> start(QueueWork<T> work) {
@@ -217,12 +221,12 @@ public final class StreamQueue<T> implements Queue<T> {
                     @Override
                     public void subscribed() {
                         LOG.debug("subscribed to events of queue \"{}\"", name);
-                        subscribed.run();
+                        app.runIsolated(subscribed);
                     }
 
                     @Override
                     public void message(String text) {
-                        listener.accept(JobEvents.decode(text));
+                        app.runIsolated(() -> listener.accept(JobEvents.decode(text)));
                     }
                 });
         return subscription.closedWith(running);

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisData;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Subscription.Topic;
 import java.nio.charset.StandardCharsets;
@@ -30,12 +31,14 @@ public final class PrefixedData implements RedisData {
 
     private final Supplier<Place> places;
     private final Set<AutoCloseable> listeners;
+    private final AppContext app;
 
     /**
      * @param places    gives the current location at each call; may throw
      * @param listeners gets the subscriptions, which are closed with the library
      */
-    public PrefixedData(Supplier<Place> places, Set<AutoCloseable> listeners) {
+    public PrefixedData(Supplier<Place> places, Set<AutoCloseable> listeners, AppContext app) {
+        this.app = app;
         this.places = places;
         this.listeners = listeners;
     }
@@ -106,7 +109,7 @@ public final class PrefixedData implements RedisData {
 
     @Override
     public Channel channel(String name) {
-        return new PrefixedChannel(key(name), listeners);
+        return new PrefixedChannel(key(name), listeners, app);
     }
 
     @Override
@@ -212,7 +215,7 @@ public final class PrefixedData implements RedisData {
     }
 
     /** @param listeners gets the subscriptions, which are closed with the library */
-    private record PrefixedChannel(Key key, Set<AutoCloseable> listeners) implements Channel {
+    private record PrefixedChannel(Key key, Set<AutoCloseable> listeners, AppContext app) implements Channel {
         @Override
         public long publish(String message) {
             if (message == null) {
@@ -234,12 +237,12 @@ public final class PrefixedData implements RedisData {
                         public void subscribed() {
                             boolean again = before;
                             before = true;
-                            listener.subscribed(again);
+                            app.runIsolated(() -> listener.subscribed(again));
                         }
 
                         @Override
                         public void message(String text) {
-                            listener.message(text);
+                            app.runIsolated(() -> listener.message(text));
                         }
                     });
             return subscription.closedWith(listeners);

@@ -11,6 +11,8 @@ public final class DaemonThreads {
     public static Thread create(Runnable task, String name) {
         Thread thread = new Thread(null, task, name, 0, false);
         thread.setDaemon(true);
+        // Since Java 19, a thread that inherits no thread-locals does not inherit this either.
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         return thread;
     }
 }

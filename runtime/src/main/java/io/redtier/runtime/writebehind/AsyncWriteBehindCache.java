@@ -49,7 +49,7 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
         Supplier<CompletionStage<T>> origin =
                 LoadContext.carry(() -> loader.load(key).thenApply(value -> value));
         return CompletableFuture.supplyAsync(
-                        () -> pendingWrites.serve(changes.waiting(sites, key)), operations.callbacks())
+                        () -> pendingWrites.serve(changes.waiting(sites, key)), operations::executeForCaller)
                 .thenCompose(
                         waiting -> waiting == null ? origin.get() : CompletableFuture.completedFuture(waiting.value()));
     }
@@ -80,7 +80,7 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
             return values.put(key, value);
         }
         return operations.run(() -> CompletableFuture.supplyAsync(
-                        () -> changes.isNoted(key, value), operations.callbacks())
+                        () -> changes.isNoted(key, value), operations::executeForCaller)
                 .thenCompose(noted -> noted ? CompletableFuture.completedFuture(true) : values.put(key, value)));
     }
 

@@ -7,6 +7,8 @@ import io.redtier.runtime.BatchWriter.Change;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.ChangeRefusedException;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.json.UnreadableData;
 import io.redtier.runtime.writebehind.Partition.Ended;
 import io.redtier.runtime.writebehind.Partition.Entry;
@@ -40,7 +42,8 @@ record BatchRound<T>(
         BatchWriter<T> writer,
         AtomicLong written,
         BooleanSupplier closed,
-        MeterRegistry meters) {
+        MeterRegistry meters,
+        AppContext app) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRound.class);
     private static final int LONGEST_ERROR = 1000;
     /** If this many single changes fail and none succeeds, the origin may be down. Doubles with the pauses. */
@@ -83,7 +86,7 @@ record BatchRound<T>(
                 LOG.info(
                         "a batch of cache \"{}\" failed, so its changes are written individually: {}",
                         site.cache(),
-                        error.toString());
+                        FailureText.of(error));
                 untried.addAll(groups);
                 writeAlone(untried, failed, turn);
             }
@@ -104,7 +107,7 @@ record BatchRound<T>(
                             site,
                             partition,
                             group.ended(),
-                            one.getValue().toString(),
+                            FailureText.of(one.getValue()),
                             site.settings().maxAttempts())) {
                 passed.failed(group.ended(), written.get());
             } else {
@@ -119,7 +122,7 @@ record BatchRound<T>(
         LOG.warn(
                 "changes of cache \"{}\" cannot be written and remain pending: {}",
                 site.cache(),
-                failed.values().iterator().next().toString());
+                FailureText.of(failed.values().iterator().next()));
         return Result.IN_DOUBT;
     }
 
@@ -201,14 +204,12 @@ record BatchRound<T>(
             return new IllegalStateException("the lease on the partition was lost; another flusher may own it");
         }
         turn.lease.begin();
-        try {
-            writer.write(new Batch<>(groups.stream().map(Group::change).toList(), turn.token));
-        } catch (Throwable e) {
-            // Errors, too, fail only these changes; the thread goes on.
+        Throwable error = app.callIsolated(() -> callWriter(groups, turn));
+        if (error != null) {
             if (!isOver(turn.lease)) {
                 count("failed", groups.size());
             }
-            return e;
+            return error;
         }
         written.incrementAndGet();
         count("written", groups.size());
@@ -226,6 +227,17 @@ record BatchRound<T>(
         if (!values.invalidateAll(groups.stream().map(Group::key).toList())) {
             throw new RedisUnavailableException(
                     pendingWrites.cache(), "could not remove the cached values of written changes", null);
+        }
+    }
+
+    /** Returns the writer's failure, or null. */
+    private Throwable callWriter(List<Group<T>> groups, Turn turn) {
+        try {
+            writer.write(new Batch<>(groups.stream().map(Group::change).toList(), turn.token));
+            return null;
+        } catch (Throwable e) {
+            // An Error also fails only these changes.
+            return e;
         }
     }
 

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Tags;
 import io.redtier.runtime.BatchWriter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.WriteBehind.Stats;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
@@ -34,7 +35,8 @@ final class Flusher<T> implements AutoCloseable {
             BatchWriter<T> writer,
             ScheduledCalls renewals,
             Supplier<Stats> stats,
-            MeterRegistry meters) {
+            MeterRegistry meters,
+            AppContext app) {
         BatchRound<T> round = new BatchRound<>(
                 UUID.randomUUID().toString(),
                 pendingWrites,
@@ -42,12 +44,13 @@ final class Flusher<T> implements AutoCloseable {
                 writer,
                 new AtomicLong(),
                 () -> closed.getCount() == 0,
-                meters);
+                meters,
+                app);
         PendingGauges gauges = new PendingGauges(pendingWrites.cache(), stats, meters);
         for (int i = 0; i < Partition.COUNT; i++) {
             Runnable each = i == 0 ? gauges::update : () -> {};
-            Thread thread = DaemonThreads.create(
-                    new PartitionFlusher<>(i, pendingWrites, round, renewals, closed, each),
+            Runnable partition = new PartitionFlusher<>(i, pendingWrites, round, renewals, closed, each);
+            Thread thread = DaemonThreads.create(() -> app.run(partition),
                     "redtier-flush-" + pendingWrites.cache() + "-" + i);
             threads.add(thread);
         }

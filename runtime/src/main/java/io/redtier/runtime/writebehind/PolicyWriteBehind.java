@@ -5,6 +5,7 @@ import io.redtier.runtime.BatchWriter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.WriteBehind;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
@@ -26,6 +27,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
     private final ScheduledCalls renewals;
     private final MeterRegistry meters;
     private final Set<AutoCloseable> running;
+    private final AppContext app;
 
     /**
      * @param values   the cache
@@ -38,7 +40,9 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
             PendingWrites<T> pendingWrites,
             ScheduledCalls renewals,
             MeterRegistry meters,
-            Set<AutoCloseable> running) {
+            Set<AutoCloseable> running,
+            AppContext app) {
+        this.app = app;
         this.values = values;
         this.pendingWrites = pendingWrites;
         this.renewals = renewals;
@@ -54,7 +58,7 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
         }
         pendingWrites.site();
         pendingWrites.noteFlusher();
-        Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, () -> stats(Repeat.READ), meters);
+        Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, () -> stats(Repeat.READ), meters, app);
         running.add(flusher);
         flusher.start();
         return () -> {

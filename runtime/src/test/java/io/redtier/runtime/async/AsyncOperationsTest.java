@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.context.AppContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ class AsyncOperationsTest {
 
     @Test
     void refusesMoreThanFitUntilSomeHaveEnded() {
-        try (AsyncOperations operations = new AsyncOperations()) {
+        try (AsyncOperations operations = new AsyncOperations(AppContext.plain())) {
             List<CompletableFuture<String>> results = new ArrayList<>();
             for (int i = 0; i < MAX_OPEN; i++) {
                 results.add(operations.run(CompletableFuture::new));
@@ -35,7 +36,7 @@ class AsyncOperationsTest {
 
     @Test
     void closingFailsWhatIsUnderWayAndWhatComesLater() {
-        AsyncOperations operations = new AsyncOperations();
+        AsyncOperations operations = new AsyncOperations(AppContext.plain());
         CompletableFuture<String> underWay = operations.run(CompletableFuture::new);
         operations.close();
         assertThatThrownBy(underWay.orTimeout(30, TimeUnit.SECONDS)::join)
@@ -47,7 +48,7 @@ class AsyncOperationsTest {
     @Test
     void aResultThatNobodyTakesIsGivenBack() {
         AtomicReference<String> unwanted = new AtomicReference<>();
-        try (AsyncOperations operations = new AsyncOperations()) {
+        try (AsyncOperations operations = new AsyncOperations(AppContext.plain())) {
             CompletableFuture<String> inner = new CompletableFuture<>();
             operations.run(() -> inner, unwanted::set).cancel(false);
             inner.complete("late");
@@ -59,7 +60,7 @@ class AsyncOperationsTest {
     void callbacksThatBlockGetThreadsOfTheirOwn() {
         CountDownLatch end = new CountDownLatch(1);
         AtomicInteger blocked = new AtomicInteger();
-        try (AsyncOperations operations = new AsyncOperations()) {
+        try (AsyncOperations operations = new AsyncOperations(AppContext.plain())) {
             for (int i = 0; i < 50; i++) {
                 operations.callbacks().execute(() -> {
                     blocked.incrementAndGet();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.policy.PreviousLockLocations;
 import io.redtier.runtime.redis.ConnectionSettings;
@@ -63,7 +64,7 @@ class LockAcquisitionIT {
                     "payment",
                     new PreviousLockLocations(),
                     time,
-                    new LockServices(time, executor).orphans(),
+                    new LockServices(time, executor, AppContext.plain()).orphans(),
                     new LockMeters(meters, "payment"));
             return acquisition
                     .attempt(LockKey.of(redis, PAYMENT, "payment", "7"), PAYMENT, "7")

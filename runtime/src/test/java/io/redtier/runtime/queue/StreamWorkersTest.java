@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.redis.PubSubNotifier;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,8 @@ class StreamWorkersTest {
                                 job -> {},
                                 null,
                                 JobIntake.unrestricted(),
-                                new QueueMeters(new SimpleMeterRegistry(), "mail")),
+                                new QueueMeters(new SimpleMeterRegistry(), "mail"),
+                                AppContext.plain()),
                         () -> {
                             claims.incrementAndGet();
                             throw new OutOfMemoryError("for this test");

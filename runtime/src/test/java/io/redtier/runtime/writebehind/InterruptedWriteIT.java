@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
 import io.redtier.runtime.redis.ConnectionSettings;
@@ -68,7 +69,8 @@ class InterruptedWriteIT {
                     },
                     new AtomicLong(),
                     () -> closed.getCount() == 0,
-                    meters);
+                    meters,
+                    AppContext.plain());
             Thread thread = new Thread(new PartitionFlusher<>(
                     PARTITION, pendingWrites, round, new ScheduledCalls(Time.system(), renewals), closed, () -> {}));
             thread.start();
