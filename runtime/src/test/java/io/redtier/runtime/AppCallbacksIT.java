@@ -46,7 +46,7 @@ class AppCallbacksIT {
                             Map.entry("redtier.redis.key-prefix", UUID.randomUUID() + ":"),
                             Map.entry("redtier.caches.ahead.ttl", "1h"),
                             Map.entry("redtier.caches.ahead.strategy", "refresh-ahead"),
-                            Map.entry("redtier.caches.ahead.refresh-ahead.threshold", "3599900ms"),
+                            Map.entry("redtier.caches.ahead.refresh-ahead.threshold", "59m59s900ms"),
                             Map.entry("redtier.caches.ahead.warm-up.enabled", "true"),
                             Map.entry("redtier.caches.behind.ttl", "1h"),
                             Map.entry("redtier.caches.behind.strategy", "write-behind"),

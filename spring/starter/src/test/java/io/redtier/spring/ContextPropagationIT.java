@@ -123,7 +123,7 @@ class ContextPropagationIT {
                         "redtier.caches.a.load-limit.queue-timeout=100s",
                         "redtier.caches.ahead.ttl=1h",
                         "redtier.caches.ahead.strategy=refresh-ahead",
-                        "redtier.caches.ahead.refresh-ahead.threshold=3599900ms",
+                        "redtier.caches.ahead.refresh-ahead.threshold=59m59s900ms",
                         "redtier.caches.ahead.warm-up.enabled=true",
                         "redtier.caches.behind.ttl=1h",
                         "redtier.caches.behind.strategy=write-behind",
