@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.redtier.runtime.testing.AgedValues;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
@@ -46,7 +47,7 @@ class AppCallbacksIT {
                             Map.entry("redtier.redis.key-prefix", UUID.randomUUID() + ":"),
                             Map.entry("redtier.caches.ahead.ttl", "1h"),
                             Map.entry("redtier.caches.ahead.strategy", "refresh-ahead"),
-                            Map.entry("redtier.caches.ahead.refresh-ahead.threshold", "59m59s900ms"),
+                            Map.entry("redtier.caches.ahead.refresh-ahead.threshold", "30m"),
                             Map.entry("redtier.caches.ahead.warm-up.enabled", "true"),
                             Map.entry("redtier.caches.behind.ttl", "1h"),
                             Map.entry("redtier.caches.behind.strategy", "write-behind"),
@@ -84,6 +85,7 @@ class AppCallbacksIT {
             Cache<String> ahead = redtier.cache("ahead", String.class);
             ahead.warmUp(limit -> List.of("1"), keys -> Map.of("1", called("warm-up")))
                     .join();
+            AgedValues.age(REDIS.server(), "ahead", "1");
             CompletableFuture<String> query = new CompletableFuture<>();
             CompletableFuture<String> completed = redtier.asyncCache("ahead", String.class)
                     .get("2", key -> query)

@@ -14,6 +14,7 @@ import io.redtier.runtime.DoNotRetryException;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Workers;
+import io.redtier.runtime.testing.AgedValues;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,7 +124,7 @@ class ContextPropagationIT {
                         "redtier.caches.a.load-limit.queue-timeout=100s",
                         "redtier.caches.ahead.ttl=1h",
                         "redtier.caches.ahead.strategy=refresh-ahead",
-                        "redtier.caches.ahead.refresh-ahead.threshold=59m59s900ms",
+                        "redtier.caches.ahead.refresh-ahead.threshold=30m",
                         "redtier.caches.ahead.warm-up.enabled=true",
                         "redtier.caches.behind.ttl=1h",
                         "redtier.caches.behind.strategy=write-behind",
@@ -165,6 +166,7 @@ class ContextPropagationIT {
     void aRefreshHasTheTenantButNoRequestOrTransaction() {
         Cache<String> cache = redtier.cache("ahead", String.class);
         cache.putAll(Map.of("one", "old", "bulk", "old", "async", "old"));
+        AgedValues.age(REDIS.server(), "ahead", "one", "bulk", "async");
 
         assertThat(refreshed(() -> cache.get("one", key -> context()).value())).isEqualTo(IN_BACKGROUND);
         assertThat(refreshed(() -> cache.getAll(List.of("bulk"), keys -> Map.of("bulk", context()))
