@@ -419,6 +419,31 @@ public final class Redtier implements AutoCloseable {
          */
         public Builder objectMapper(ObjectMapper mapper) {
             settings.json = Objects.requireNonNull(mapper, "objectMapper");
+            settings.explicitMapper = true;
+            return this;
+        }
+
+        /**
+         * Sets the application's own JSON mapper, which reads the jobs and write-behind changes that need its
+         * configuration. The stored JSON does not change. Spring Boot and Quarkus set their mapper bean. The default is
+         * a Jackson 3 mapper with the modules on the class path, if there is Jackson 3. Has no effect together with
+         * {@link #objectMapper}.
+         *
+         * @param mapper returns an {@code ObjectMapper} of Jackson 2 or 3, or null for the default. It is called when a
+         *     payload first needs the mapper, on any thread
+         */
+        public Builder applicationMapper(Supplier<?> mapper) {
+            settings.applicationMapper = Objects.requireNonNull(mapper, "applicationMapper");
+            return this;
+        }
+
+        /**
+         * Sets whether the {@link #applicationMapper} also writes jobs, their results and write-behind changes. The
+         * default is false, because versions before 1.3.0 and other consumers may not read that JSON. In Spring Boot
+         * and Quarkus, the property is {@code redtier.payloads.write-with-application-mapper}.
+         */
+        public Builder writeWithApplicationMapper(boolean enabled) {
+            settings.writeWithApplicationMapper = enabled;
             return this;
         }
 

@@ -40,6 +40,9 @@ final class RedtierSettings {
 
     MeterRegistry meters = new CompositeMeterRegistry();
     ObjectMapper json = JsonMapper.builder().findAndAddModules().build();
+    boolean explicitMapper;
+    Supplier<?> applicationMapper = () -> null;
+    boolean writeWithApplicationMapper;
     Duration commandTimeout = Duration.ofMillis(500);
     int maxConnections = 16;
     long nearCacheBytes = Long.MAX_VALUE;
