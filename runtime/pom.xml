@@ -15,6 +15,7 @@
     <!-- These tests mostly wait. -->
     <it.forks>5</it.forks>
     <jackson3.version>3.1.10</jackson3.version>
+    <kotlin.version>2.4.21</kotlin.version>
     <opentelemetry-agent.version>2.23.0</opentelemetry-agent.version>
   </properties>
 
@@ -108,11 +109,29 @@
       <version>${opentelemetry-agent.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Payloads of Spring Boot 4 apps contain its trees. -->
+    <!-- For the payloads of apps that have Jackson 3 or Kotlin. Other apps do not get these dependencies. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-reflect</artifactId>
+      <version>${kotlin.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.module</groupId>
+      <artifactId>jackson-module-kotlin</artifactId>
+      <version>3.1.9</version>
       <scope>test</scope>
     </dependency>
     <dependency>
