@@ -48,6 +48,17 @@ final class DataFields {
                 .toList();
     }
 
+    /** Returns the name that a naming strategy has made of a property's name; null if none of the names is similar. */
+    static String renamed(String property, Collection<?> names) {
+        return names.contains(property)
+                ? property
+                : names.stream()
+                        .map(String::valueOf)
+                        .filter(name -> name.replaceAll("[-_.]", "").equalsIgnoreCase(property))
+                        .findFirst()
+                        .orElse(null);
+    }
+
     /** Returns whether the application has declared that a field is not part of the value. */
     static boolean isIgnored(ObjectMapper json, Field field, Class<?> owner) {
         JsonIgnore annotation = field.getAnnotation(JsonIgnore.class);

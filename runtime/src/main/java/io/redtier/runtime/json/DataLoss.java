@@ -48,21 +48,24 @@ final class DataLoss {
             new ObjectMapper().readerFor(Object.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final ObjectMapper json;
+    /** Whether another mapper has written the JSON, which may have other property names. */
+    private final boolean renamed;
     /** The objects that are being compared, to end cycles. */
     private final Set<Object> ancestors = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private DataLoss(ObjectMapper json) {
+    private DataLoss(ObjectMapper json, boolean renamed) {
         this.json = json;
+        this.renamed = renamed;
     }
 
     /** Returns the path of the first loss, such as {@code .lines[].price}, followed by the problem and its remedy. */
-    static Optional<String> find(ObjectMapper json, Object original, Object copy) throws IOException {
-        return Optional.ofNullable(new DataLoss(json).compare(original, copy));
+    static Optional<String> find(ObjectMapper json, Object original, Object copy, boolean renamed) throws IOException {
+        return Optional.ofNullable(new DataLoss(json, renamed).compare(original, copy));
     }
 
     /** As {@link #find}, if the loss is that of a subclass. */
     static Optional<String> findSubclass(ObjectMapper json, Object original, Object copy) throws IOException {
-        return find(json, original, copy).filter(loss -> loss.endsWith(DECLARE_SUBCLASS));
+        return find(json, original, copy, false).filter(loss -> loss.endsWith(DECLARE_SUBCLASS));
     }
 
     /** Returns JSON as maps, lists and scalars, with all digits. */
@@ -180,7 +183,8 @@ final class DataLoss {
             boolean stored = isInAField(value, original);
             computes |= !stored;
             written.add(value);
-            Object restored = copy.get(property.getName());
+            String name = renamed ? DataFields.renamed(property.getName(), copy.keySet()) : property.getName();
+            Object restored = name == null ? value : copy.get(name);
             String loss = !stored || restored == null && isDefault(value) ? null : compare(value, restored);
             if (loss != null) {
                 return "." + property.getName() + (restored == null ? NOT_RESTORED : loss);

@@ -1,19 +1,11 @@
 package io.redtier.runtime.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,13 +15,12 @@ import java.util.function.Consumer;
  */
 public final class PayloadJson<T> {
     private final String owner;
-    private final ObjectMapper json;
+    private final PayloadFormat format;
     private final JavaType type;
-    private final boolean allowsLoss;
     private final Consumer<String> allowedLosses;
-    private final ObjectReader reader;
-    private final ObjectWriter writer;
-    private final ObjectWriter writerWithZones;
+    private final JsonBinding library;
+    private final PayloadReader reader;
+    private final boolean isJson;
     private final boolean checked;
     private volatile boolean consumedHere;
 
@@ -39,15 +30,14 @@ public final class PayloadJson<T> {
      */
     public PayloadJson(String owner, PayloadFormat format, JavaType type, Consumer<String> allowedLosses) {
         this.owner = owner;
-        this.json = format.mapper();
+        this.format = format;
         this.type = type;
-        this.allowsLoss = format.allowsLoss();
         this.allowedLosses = allowedLosses;
-        this.reader = json.readerFor(type).without(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
-        this.writer = json.writerFor(type);
-        this.writerWithZones = WholeJson.withZones(writer);
-        this.checked = JsonFactory.FORMAT_NAME_JSON.equals(json.getFactory().getFormatName())
-                && JsonShape.of(type)
+        this.library = new Jackson2Binding(format.mapper(), type, format.allowsLoss());
+        this.reader = new PayloadReader(format, type, library);
+        this.isJson = Jackson2Binding.isJson(format.mapper());
+        this.checked = format.applicationWrites()
+                || JsonShape.of(type)
                         .filter(shape -> shape.fidelity() == JsonShape.Fidelity.EXACT)
                         .isEmpty();
     }
@@ -55,6 +45,13 @@ public final class PayloadJson<T> {
     /** Notes that this process reads what it writes, so that it must not write a value that it cannot read. */
     public void noteConsumer() {
         consumedHere = true;
+    }
+
+    /** Notes a worker that reads what this process writes for the same owner, until the returned action runs. */
+    public Runnable noteWorker() {
+        PayloadJson<T> worker = new PayloadJson<>(owner, format, type, allowedLosses);
+        format.workers().add(worker);
+        return () -> format.workers().remove(worker);
     }
 
     /**
@@ -67,50 +64,117 @@ public final class PayloadJson<T> {
             return RawValues.write(value);
         }
         try {
-            byte[] usual = writer.writeValueAsBytes(value);
-            if (!checked || value == null || loss(value, usual).isEmpty()) {
+            byte[] usual = serialize(value, false);
+            if (!isJson || value == null || loss(value, usual).isEmpty()) {
                 return usual;
             }
-            byte[] withZones = writerWithZones.writeValueAsBytes(value);
+            byte[] withZones = serialize(value, true);
             Optional<String> loss = loss(value, withZones);
             if (loss.isEmpty()) {
                 return withZones;
             }
+            if (canOptIn()) {
+                for (byte[] json : List.of(usual, withZones)) {
+                    byte[] marked = PayloadMarker.LIBRARY.appendTo(json);
+                    if (loss(value, marked).isEmpty()) {
+                        return marked;
+                    }
+                }
+            }
             String problem = value.getClass().getName() + loss.get();
-            if (!allowsLoss) {
-                throw new IllegalArgumentException(owner + " rejects a value that would lose data as JSON: " + problem
+            if (!format.allowsLoss()) {
+                throw new IllegalArgumentException(owner + " rejects a value that would lose data as JSON: " + problem + optIn()
                         + ". To accept the loss, set allowLossyPayloads(true) or REDTIER_ALLOW_LOSSY_PAYLOADS=true");
             }
             allowedLosses.accept(problem);
             return usual;
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    owner + " cannot serialize a value of this type as JSON: " + e.getMessage(), e);
+                    owner + " cannot serialize a value of this type as JSON: " + e.getMessage() + optIn(), e);
         }
     }
 
+    private byte[] serialize(T value, boolean zones) throws IOException {
+        return format.applicationWrites()
+                ? PayloadMarker.APPLICATION.appendTo(format.application().bind(type, true).write(value, zones))
+                : library.write(value, zones);
+    }
+
+    private boolean canOptIn() {
+        return format.application() != null && !format.applicationWrites();
+    }
+
+    private String optIn() {
+        return canOptIn()
+                ? ". If the type needs the application's JSON mapper, set writeWithApplicationMapper(true) or"
+                        + " redtier.payloads.write-with-application-mapper=true"
+                : "";
+    }
+
     private Optional<String> loss(T value, byte[] written) throws IOException {
-        try {
-            return DataLoss.find(json, value, decode(written));
-        } catch (JsonProcessingException e) {
-            Optional<String> subclass = lostSubclass(value, written);
-            if (subclass.isPresent()) {
-                return subclass;
-            }
-            if (consumedHere && !(e.getCause() instanceof OutOfMemoryError)) {
-                return Optional.of(
-                        path(e) + " cannot be read back (" + e.getClass().getSimpleName()
-                                + "); use a record, or add @JsonCreator to a class and @JsonTypeInfo to an abstract type");
-            }
-            // The consumer may have another class for this JSON.
-            return DataLoss.find(json, value, DataLoss.parse(written));
+        if (!checked) {
+            return unreadableForWorkers(written, true);
         }
+        Optional<String> loss;
+        boolean readable = false;
+        try {
+            Object copy = reader.read(written);
+            loss = DataLoss.find(format.mapper(), value, copy, format.applicationWrites());
+            readable = true;
+        } catch (JsonProcessingException e) {
+            loss = format.applicationWrites() ? Optional.empty() : lostSubclass(value, written);
+            if (loss.isEmpty() && consumedHere && !(e.getCause() instanceof OutOfMemoryError)) {
+                loss = Optional.of(unreadable(e));
+            }
+            if (loss.isEmpty() && !format.applicationWrites()) {
+                // The consumer may have another class for this JSON.
+                loss = DataLoss.find(format.mapper(), value, DataLoss.parse(written), false);
+            }
+        }
+        return loss.isPresent() ? loss : unreadableForWorkers(written, readable);
+    }
+
+    /**
+     * Returns the problem if this process has workers for the payload, and none of them can read it. Strings, maps and
+     * trees are exempt, because they often carry the JSON of another producer.
+     *
+     * @param readable whether this type is known to read the JSON
+     */
+    private Optional<String> unreadableForWorkers(byte[] written, boolean readable) throws IOException {
+        String problem = null;
+        for (PayloadJson<?> worker : format.workers()) {
+            if (!worker.owner.equals(owner)) {
+                continue;
+            }
+            boolean sameType = worker.type.equals(type);
+            if (sameType ? readable : TypeStructure.isPlain(type)) {
+                return Optional.empty();
+            }
+            try {
+                Object unused = worker.decode(written);
+                return Optional.empty();
+            } catch (JsonProcessingException e) {
+                if (e.getCause() instanceof OutOfMemoryError) {
+                    return Optional.empty();
+                }
+                problem = sameType
+                        ? unreadable(e)
+                        : " cannot be read by this process's workers as " + worker.type.toCanonical() + path(e)
+                                + "; add the job with the workers' type, or use another queue";
+            }
+        }
+        return Optional.ofNullable(problem);
+    }
+
+    private static String unreadable(JsonProcessingException failure) {
+        return path(failure) + " cannot be read back (" + failure.getClass().getSimpleName()
+                + "); use a record, or add @JsonCreator to a class and @JsonTypeInfo to an abstract type";
     }
 
     /** The properties of a subclass make JSON unreadable for the declared class. */
     private Optional<String> lostSubclass(T value, byte[] written) throws IOException {
         try {
-            return DataLoss.findSubclass(json, value, readLeniently(written));
+            return DataLoss.findSubclass(format.mapper(), value, library.read(written, true));
         } catch (JsonProcessingException unreadableForAnotherReason) {
             return Optional.empty();
         }
@@ -144,71 +208,37 @@ public final class PayloadJson<T> {
         try {
             return read(stored);
         } catch (IOException unreadable) {
-            try {
-                T value = readLeniently(stored);
-                JsonNode tree = json.readTree(stored);
-                if (contains(tree, tree(writer, value)) || contains(tree, tree(writerWithZones, value))) {
-                    return value;
-                }
-            } catch (JsonProcessingException alsoUnreadable) {
-                throw unreadable;
+            return cast(reader.readComplete(stored, true).orElseThrow(() -> unreadable));
+        }
+    }
+
+    /**
+     * As {@link #read}, and fails if the JSON lacks a property of the type.
+     *
+     * @param usual reads what the library's mapper can read on its own
+     */
+    public T readComplete(byte[] stored, WholeJson<T> usual) throws IOException {
+        if (format.application() != null && PayloadMarker.APPLICATION.isOn(stored) && !RawValues.isRaw(type)) {
+            Optional<Object> value = reader.readComplete(stored, false);
+            if (value.isEmpty() && read(stored) != null) {
+                throw new IOException("the stored value lacks a property of " + type.toCanonical());
             }
-            throw unreadable;
+            return cast(value.orElse(null));
+        }
+        try {
+            return usual.read(stored);
+        } catch (IOException unreadable) {
+            return cast(reader.readComplete(stored, false).orElseThrow(() -> unreadable));
         }
     }
 
     private T decode(byte[] stored) throws IOException {
-        try {
-            return readWith(reader, stored);
-        } catch (UnrecognizedPropertyException e) {
-            // A computed property, such as that of isEmpty(), may be skipped if the value computes it again.
-            T value = readLeniently(stored);
-            JsonNode tree = json.readTree(stored);
-            if (contains(tree(writer, value), tree) || contains(tree(writerWithZones, value), tree)) {
-                return value;
-            }
-            throw e;
-        }
+        return RawValues.isRaw(type) ? RawValues.read(stored) : cast(reader.read(stored));
     }
 
-    private T readLeniently(byte[] stored) throws IOException {
-        return readWith(reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), stored);
-    }
-
-    private T readWith(ObjectReader configured, byte[] stored) throws IOException {
-        if (RawValues.isRaw(type)) {
-            return RawValues.read(stored);
-        }
-        if (allowsLoss || !JsonFactory.FORMAT_NAME_JSON.equals(json.getFactory().getFormatName())) {
-            return configured.readValue(stored);
-        }
-        try (JsonParser parser = new WholeNumbers(configured.createParser(stored))) {
-            return configured.readValue(parser);
-        }
-    }
-
-    private JsonNode tree(ObjectWriter format, T value) throws IOException {
-        return json.readTree(format.writeValueAsBytes(value));
-    }
-
-    /** Returns whether {@code whole} has every property of {@code part}, with the same value. */
-    private static boolean contains(JsonNode whole, JsonNode part) {
-        if (whole.isObject() && part.isObject()) {
-            for (Map.Entry<String, JsonNode> property : part.properties()) {
-                if (!contains(whole.path(property.getKey()), property.getValue())) {
-                    return false;
-                }
-            }
-            return true;
-        }
-        if (whole.isArray() && part.isArray()) {
-            boolean same = whole.size() == part.size();
-            for (int i = 0; same && i < whole.size(); i++) {
-                same = contains(whole.get(i), part.get(i));
-            }
-            return same;
-        }
-        return whole.equals(part);
+    @SuppressWarnings("unchecked") // The reader has this type.
+    private T cast(Object value) {
+        return (T) value;
     }
 
     private static String path(JsonProcessingException failure) {

@@ -105,7 +105,7 @@ public final class PendingWrites<T> {
 
     /** As {@link #read}, and fails if the change was recorded as another type. */
     T readChecked(byte[] value) throws IOException {
-        return checked.read(value);
+        return json.readComplete(value, checked);
     }
 
     /**
