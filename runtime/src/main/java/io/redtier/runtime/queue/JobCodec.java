@@ -1,8 +1,6 @@
 package io.redtier.runtime.queue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Job;
 import io.redtier.runtime.NewJob;
 import io.redtier.runtime.RawJson;
@@ -20,14 +18,14 @@ final class JobCodec<T> {
     private static final int LARGEST_PAYLOAD = 1 << 20;
 
     private final String queue;
-    private final ObjectMapper mapper;
+    private final PayloadFormat format;
     private final UnreadableJobs unreadable;
     private final PayloadJson<T> json;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     JobCodec(String queue, PayloadFormat format, JavaType type) {
         this.queue = queue;
-        this.mapper = format.mapper();
+        this.format = format;
         this.unreadable = new UnreadableJobs(queue);
         this.json = new PayloadJson<>("queue \"" + queue + '"', format, type, this::warnOnce);
     }
@@ -38,9 +36,9 @@ final class JobCodec<T> {
         }
     }
 
-    /** Notes that this process has workers for the payloads that it encodes. */
-    void noteWorkers() {
-        json.noteConsumer();
+    /** Notes that this process has workers for the queue, until the returned action runs. */
+    Runnable noteWorkers() {
+        return json.noteWorker();
     }
 
     QueueStore.Sent encode(NewJob<? extends T> job) {
@@ -79,8 +77,8 @@ final class JobCodec<T> {
         }
         byte[] written;
         try {
-            written = result instanceof RawJson raw ? raw.toBytes() : mapper.writeValueAsBytes(result);
-        } catch (JsonProcessingException e) {
+            written = result instanceof RawJson raw ? raw.toBytes() : format.writeResult(result);
+        } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the result of a job of queue \"" + queue + "\" cannot be serialized as JSON: " + e.getMessage(),
                     e);

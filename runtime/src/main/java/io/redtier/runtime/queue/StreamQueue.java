@@ -146,8 +146,11 @@ public final class StreamQueue<T> implements Queue<T> {
 
     private StreamWorkers<T> start(QueueWork<T> work) {
         store();
-        codec.noteWorkers();
-        StreamWorkers<T> workers = new StreamWorkers<>(work, () -> site(policies.current()), notifier, running::remove);
+        Runnable stopped = codec.noteWorkers();
+        StreamWorkers<T> workers = new StreamWorkers<>(work, () -> site(policies.current()), notifier, closed -> {
+            stopped.run();
+            running.remove(closed);
+        });
         workers.followDocuments(policies::current);
         running.add(workers);
         workers.start();
