@@ -11,7 +11,6 @@ import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
@@ -62,7 +61,7 @@ public final class Redtier implements AutoCloseable {
                 settings.connections(),
                 settings.instanceName,
                 json,
-                PayloadFormat.of(json, settings.allowLossyPayloads),
+                settings.payloads(),
                 settings.meters,
                 settings.time,
                 settings.limitsInMemory,

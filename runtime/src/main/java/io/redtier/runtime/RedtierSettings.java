@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.queue.StreamWorkers;
 import io.redtier.runtime.redis.ConnectionSettings;
@@ -64,6 +65,12 @@ final class RedtierSettings {
         Map<String, String> credentials = declared == null ? Map.of() : declared.credentials();
         return new ConnectionSettings(
                 bindingDirectory, commandTimeout, maxConnections, sharedRoundTrips, retryFor, credentials::get);
+    }
+
+    PayloadFormat payloads() {
+        return explicitMapper
+                ? PayloadFormat.of(json, allowLossyPayloads)
+                : PayloadFormat.of(json, allowLossyPayloads, applicationMapper, writeWithApplicationMapper);
     }
 
     /** @throws IllegalArgumentException if a setting is out of its range */
