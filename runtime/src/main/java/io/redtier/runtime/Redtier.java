@@ -16,6 +16,7 @@ import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.ProbeTokens;
+import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.runtime.trace.AgentTracing;
 import io.redtier.runtime.trace.TracedHandles;
 import io.redtier.runtime.trace.Tracing;
@@ -155,6 +156,12 @@ public final class Redtier implements AutoCloseable {
     @ApiStatus.Internal
     public void reportUndeclaredCache(String name) {
         policies.reports().undeclaredCache(name);
+    }
+
+    /** Returns the detector of untrusted proxies, for the sidecar and the request filters. Not for applications. */
+    @ApiStatus.Internal
+    public UntrustedProxies untrustedProxies() {
+        return policies.reports().detectedProxies();
     }
 
     /** Returns what runs each tick of a framework's scheduled methods in one instance. Not for applications. */
@@ -549,7 +556,8 @@ public final class Redtier implements AutoCloseable {
 
         /**
          * Sets the source of the addresses of proxies that are not trusted. Limits by address count all clients of such
-         * a proxy as one, which the policy's status reports. By default, there are none.
+         * a proxy as one, which the policy's status reports. The request filters of Spring Boot and Quarkus add
+         * the proxies that they detect.
          *
          * @param addresses is called every few seconds; must not block
          */

@@ -19,7 +19,6 @@ import io.redtier.sidecar.proxy.InFlightRequests;
 import io.redtier.sidecar.proxy.LoadLimits;
 import io.redtier.sidecar.proxy.LoadShedding;
 import io.redtier.sidecar.proxy.ProxyVerticle;
-import io.redtier.sidecar.ratelimit.UntrustedProxies;
 import io.redtier.sidecar.trace.TraceExport;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
@@ -52,7 +51,6 @@ public final class Sidecar implements AutoCloseable {
     private final MemoryBudget memory;
     private final BodyMemoryBudget bodies;
     private final CorsMemory corsMemory = new CorsMemory();
-    private final UntrustedProxies untrustedProxies = new UntrustedProxies(System::nanoTime);
     private final ConnectionReuse connectionReuse = new ConnectionReuse();
     private final LoadShedding shedding;
     private final TraceExport traces;
@@ -94,7 +92,6 @@ public final class Sidecar implements AutoCloseable {
                 .maxConnections(2 * WORKERS + 1)
                 .nearCacheBytes(Runtime.getRuntime().maxMemory() / NEAR_CACHES_SHARE)
                 .onPolicyChange(cacheRules::update)
-                .untrustedProxies(untrustedProxies::addresses)
                 // The proxy creates its own spans.
                 .tracer(config.api() == null ? Tracing.NONE : traces.forLibrary())
                 .build();
@@ -164,7 +161,7 @@ public final class Sidecar implements AutoCloseable {
                             inFlightRequests,
                             shedding,
                             corsMemory,
-                            untrustedProxies,
+                            redtier.untrustedProxies(),
                             connectionReuse,
                             traces.forEventLoop());
                     proxyVerticles.add(proxyVerticle);

@@ -7,10 +7,12 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Creates the reports of this instance for the operator. Thread-safe. */
 public final class InstanceReports {
@@ -23,6 +25,7 @@ public final class InstanceReports {
     private final String instanceName;
     private final RecentCounts counts;
     private final Set<String> undeclaredCaches = ConcurrentHashMap.newKeySet();
+    private final UntrustedProxies detectedProxies = new UntrustedProxies(System::nanoTime);
     private volatile Supplier<List<String>> untrustedProxies = List::of;
     private volatile Supplier<Map<String, String>> notCached = Map::of;
     private volatile Supplier<Map<String, String>> keyErrors = Map::of;
@@ -36,6 +39,11 @@ public final class InstanceReports {
 
     void untrustedProxies(Supplier<List<String>> source) {
         untrustedProxies = source;
+    }
+
+    /** Returns the detector whose proxies are reported in addition to those that the application names. */
+    public UntrustedProxies detectedProxies() {
+        return detectedProxies;
     }
 
     /** Returns the counter of the keys that are read in a cache. */
@@ -76,7 +84,11 @@ public final class InstanceReports {
                 counts.caches(),
                 counts.limits(),
                 unfinished,
-                untrustedProxies.get(),
+                Stream.of(untrustedProxies.get(), detectedProxies.addresses())
+                        .filter(Objects::nonNull)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList(),
                 notCached.get(),
                 gatewayCalls.get(),
                 Features.SUPPORTED,

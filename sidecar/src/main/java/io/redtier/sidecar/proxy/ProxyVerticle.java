@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
@@ -13,7 +14,6 @@ import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
 import io.redtier.sidecar.ratelimit.RateLimitHandler;
 import io.redtier.sidecar.ratelimit.TicketRefunds;
-import io.redtier.sidecar.ratelimit.UntrustedProxies;
 import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Handler;

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.ratelimit;
 
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import java.net.InetAddress;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.redtier.sidecar.ratelimit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -1,5 +1,7 @@
-package io.redtier.sidecar.ratelimit;
+package io.redtier.runtime.policy;
 
+import io.redtier.runtime.document.Network;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ public final class UntrustedProxies {
     private static final long FRESH = Duration.ofMinutes(1).toNanos();
     private static final int MOST = 100;
     private static final int NAMED = 3;
+    private static final List<Network> ALL_NETWORKS = List.of(Network.parse("0.0.0.0/0"), Network.parse("::/0"));
 
     /**
      * @param client whom it named first
@@ -36,11 +39,30 @@ public final class UntrustedProxies {
     }
 
     /**
+     * Returns the client of a framework's request as {@link Network#client} does, and records a peer that is not trusted.
+     *
+     * @param forwarded the values of {@code X-Forwarded-For}, in the order of their headers
+     */
+    public InetAddress clientOf(InetAddress peer, List<String> forwarded, List<Network> trusted) {
+        if (!forwarded.isEmpty()
+                && trusted.stream().noneMatch(network -> network.contains(peer))
+                && !isFirstHop(peer, forwarded)) {
+            saw(peer.getHostAddress(), forwarded);
+        }
+        return Network.client(peer, forwarded, trusted);
+    }
+
+    /** A server that evaluates the header itself may keep the header, and present its first address as the peer. */
+    private static boolean isFirstHop(InetAddress peer, List<String> forwarded) {
+        return Network.client(peer, forwarded, ALL_NETWORKS).equals(peer);
+    }
+
+    /**
      * A request has come from an address that is not trusted.
      *
      * @param forwarded its {@code X-Forwarded-For}, not empty
      */
-    void saw(String address, List<String> forwarded) {
+    public void saw(String address, List<String> forwarded) {
         long now = nanoTime.getAsLong();
         Peer known = peers.get(address);
         if (known != null && known.nanos() != null && now - known.nanos() < FRESH) {
