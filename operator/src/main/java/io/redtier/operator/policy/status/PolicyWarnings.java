@@ -60,7 +60,8 @@ final class PolicyWarnings {
                 settings.add(
                         RateLimitService.is(result.workload())
                                 ? "spec.gateway.trustedProxies"
-                                : "the pod annotation redtier.io/trusted-proxies");
+                                : "the pod annotation redtier.io/trusted-proxies (sidecar) or the property"
+                                        + " redtier.filter.trusted-proxies (Spring Boot, Quarkus)");
             }
         });
         if (workloads.isEmpty()) {

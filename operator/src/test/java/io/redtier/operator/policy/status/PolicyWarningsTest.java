@@ -81,7 +81,8 @@ class PolicyWarningsTest {
                     assertThat(condition.message())
                             .startsWith(
                                     "spec.limits.per-ip: clients of Deployment shop/hello behind an untrusted proxy")
-                            .contains("(10.244.1.7 and others)", "annotation redtier.io/trusted-proxies");
+                            .contains("(10.244.1.7 and others)", "annotation redtier.io/trusted-proxies")
+                            .contains("property redtier.filter.trusted-proxies");
                 });
         assertThat(PolicyWarnings.of(limits(byAddress, false), behind))
                 .as("a policy that is to name nobody")

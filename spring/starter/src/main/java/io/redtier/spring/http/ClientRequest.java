@@ -2,6 +2,7 @@ package io.redtier.spring.http;
 
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import java.util.List;
 import java.util.function.Function;
 
@@ -37,13 +38,18 @@ public record ClientRequest(
         this(method, path, "", query, peer, user, preflight, headers);
     }
 
-    /** @param proxies whose X-Forwarded-For is believed */
-    public RequestAttributes attributes(List<Network> proxies) {
+    /**
+     * Returns the attributes that limits match and count by.
+     *
+     * @param proxies the networks whose X-Forwarded-For is trusted
+     * @param untrusted records all other proxies
+     */
+    public RequestAttributes attributes(List<Network> proxies, UntrustedProxies untrusted) {
         return RequestAttributes.builder()
                 .method(method)
                 .path(path)
                 .rawPath(rawPath)
-                .clientIp(client(proxies))
+                .clientIp(client(proxies, untrusted))
                 .fromTrustedProxy(!proxies.isEmpty()
                         && Network.address(peer)
                                 .filter(address -> proxies.stream().anyMatch(proxy -> proxy.contains(address)))
@@ -56,9 +62,9 @@ public record ClientRequest(
                 .build();
     }
 
-    private String client(List<Network> proxies) {
+    private String client(List<Network> proxies, UntrustedProxies untrusted) {
         return Network.address(peer)
-                .map(address -> Network.client(address, headers.apply("X-Forwarded-For"), proxies)
+                .map(address -> untrusted.clientOf(address, headers.apply("X-Forwarded-For"), proxies)
                         .getHostAddress())
                 .orElse(peer);
     }

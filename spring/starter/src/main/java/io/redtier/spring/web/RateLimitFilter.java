@@ -5,6 +5,7 @@ import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.spring.http.ClientRequest;
 import io.redtier.spring.http.ProbeEndpoints;
 import io.redtier.spring.http.Refusal;
@@ -36,13 +37,15 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
     private final RateLimiter limiter;
     private final List<Network> proxies;
+    private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitFilter(RateLimiter limiter, List<Network> proxies, ProbeEndpoints probes, int order) {
+    RateLimitFilter(RateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
+        this.untrusted = untrusted;
         this.probes = probes;
         this.order = order;
     }
@@ -55,7 +58,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        Decision decision = limiter.check(probes.exempt(read(request).attributes(proxies)));
+        Decision decision = limiter.check(probes.exempt(read(request).attributes(proxies, untrusted)));
         if (!decision.allowed()) {
             send(response, Refusal.of(decision, request.getContentType()));
             return;

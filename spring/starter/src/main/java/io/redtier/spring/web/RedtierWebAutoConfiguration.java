@@ -30,6 +30,7 @@ public class RedtierWebAutoConfiguration {
         return new RateLimitFilter(
                 redtier.limiter(),
                 filter.trustedProxies().stream().map(Network::parse).toList(),
+                redtier.untrustedProxies(),
                 ProbeEndpoints.ofServlet(environment),
                 filter.order());
     }

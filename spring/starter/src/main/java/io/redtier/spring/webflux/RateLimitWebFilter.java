@@ -5,6 +5,7 @@ import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.spring.http.ClientRequest;
 import io.redtier.spring.http.ProbeEndpoints;
 import io.redtier.spring.http.Refusal;
@@ -32,13 +33,15 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private final AsyncRateLimiter limiter;
     private final List<Network> proxies;
+    private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, ProbeEndpoints probes, int order) {
+    RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
+        this.untrusted = untrusted;
         this.probes = probes;
         this.order = order;
     }
@@ -59,7 +62,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private Mono<Void> check(ServerWebExchange exchange, WebFilterChain chain, String user) {
         CompletableFuture<Decision> decided = limiter.check(
-                        probes.exempt(read(exchange.getRequest(), user).attributes(proxies)))
+                        probes.exempt(read(exchange.getRequest(), user).attributes(proxies, untrusted)))
                 .toCompletableFuture();
         CompletableFuture<Optional<AdmittedRequest>> tracked = decided.thenApply(limiter::track);
         // If the client leaves while Redis decides, the permits are released as soon as they are granted.

@@ -31,6 +31,7 @@ public class RedtierWebFluxAutoConfiguration {
         return new RateLimitWebFilter(
                 redtier.asyncLimiter(),
                 filter.trustedProxies().stream().map(Network::parse).toList(),
+                redtier.untrustedProxies(),
                 ProbeEndpoints.ofWebFlux(environment),
                 filter.order());
     }
