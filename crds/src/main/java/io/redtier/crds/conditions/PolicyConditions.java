@@ -133,7 +133,8 @@ public interface PolicyConditions {
                 badIfTrue("ClientsCountAsOne", "Present while different clients share one rate limit counter.");
         Reason PROXY_NOT_TRUSTED = TYPE.problem(
                 "ProxyNotTrusted",
-                "The clients are behind a proxy that is not listed in `redtier.io/trusted-proxies`.");
+                "The clients are behind a proxy that is not listed in the annotation `redtier.io/trusted-proxies`"
+                        + " or, in Spring Boot and Quarkus, the property `redtier.filter.trusted-proxies`.");
     }
 
     interface CredentialsExposed {
