@@ -92,7 +92,7 @@ public final class AnnotatedCalls {
     }
 
     static String text(Object key) {
-        return key == null ? ALL : KeyText.of(key);
+        return key == null ? ALL : KeyText.ofCall(key);
     }
 
     private void report(RateLimited limit, UnknownPolicyException cause) {

@@ -1,10 +1,13 @@
 package io.redtier.runtime.method;
 
+import io.redtier.runtime.method.KotlinValues.Accessors;
 import io.redtier.runtime.protocol.Sha256;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -22,6 +25,18 @@ public final class KeyText {
     private static final Comparator<String> SHORTEST_FIRST =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
+    /** The rules by which a key is written. A key must keep the text that earlier versions gave it. */
+    private record Format(boolean sortsSets, boolean readsKotlin) {
+        static final Format PLAIN = new Format(false, false);
+        static final Format SORTED = new Format(true, false);
+        static final Format CALL = new Format(false, true);
+        static final Format IN_DATA_CLASS = new Format(true, true);
+
+        boolean sorts(Set<?> set) {
+            return sortsSets || (readsKotlin && set.stream().anyMatch(part -> KotlinValues.accessors(part).isPresent()));
+        }
+    }
+
     private KeyText() {}
 
     /**
@@ -38,7 +53,7 @@ public final class KeyText {
 
     /** The parameters of a method, none or several; one alone is the key itself. */
     public static Several several(Object... parameters) {
-        return new Several(parts(Arrays.stream(parameters), false));
+        return new Several(parts(Arrays.stream(parameters), Format.PLAIN));
     }
 
     /**
@@ -47,12 +62,20 @@ public final class KeyText {
      * @throws IllegalArgumentException if another process may have another text for the same thing
      */
     public static String of(Object key) {
-        return bounded(plain(key, false));
+        return bounded(plain(key, Format.PLAIN));
     }
 
     /** As {@link #of}, and the same for equal sets whatever their order of iteration. */
     public static String ofSortedSets(Object key) {
-        return bounded(plain(key, true));
+        return bounded(plain(key, Format.SORTED));
+    }
+
+    /**
+     * Returns the key of a lock or limit: as {@link #of}, but a Kotlin data class is written like a record, and a value class
+     * like its value. Caches store these classes under a digest instead.
+     */
+    static String ofCall(Object key) {
+        return bounded(plain(key, Format.CALL));
     }
 
     private static String bounded(String text) {
@@ -62,8 +85,8 @@ public final class KeyText {
         return text.length() <= LONGEST ? text : text.substring(0, HEAD) + '#' + Sha256.hex(text);
     }
 
-    private static String parts(Stream<?> parts, boolean sortSets) {
-        return joined(parts.map(part -> plain(part, sortSets)));
+    private static String parts(Stream<?> parts, Format format) {
+        return joined(parts.map(part -> plain(part, format)));
     }
 
     private static String joined(Stream<String> parts) {
@@ -84,7 +107,7 @@ public final class KeyText {
                 || key != null && key.getClass().getPackageName().equals("java.time");
     }
 
-    private static String plain(Object key, boolean sortSets) {
+    private static String plain(Object key, Format format) {
         if (key == null) {
             return "null";
         }
@@ -96,29 +119,37 @@ public final class KeyText {
         }
         if (key instanceof Record record) {
             return parts(
-                    Arrays.stream(record.getClass().getRecordComponents()).map(part -> value(part, record)), sortSets);
+                    Arrays.stream(record.getClass().getRecordComponents()).map(part -> value(part.getAccessor(), record)), format);
         }
-        if (sortSets && key instanceof Set<?> set) {
-            return joined(set.stream().map(part -> plain(part, true)).sorted(SHORTEST_FIRST));
+        if (key instanceof Set<?> set && format.sorts(set)) {
+            return joined(set.stream().map(part -> plain(part, format)).sorted(SHORTEST_FIRST));
         }
         if (key instanceof Collection<?> all) {
-            return parts(all.stream(), sortSets);
+            return parts(all.stream(), format);
         }
         if (isScalar(key)) {
             return key.toString();
+        }
+        Optional<Accessors> kotlin = format.readsKotlin() ? KotlinValues.accessors(key) : Optional.empty();
+        if (kotlin.isPresent()) {
+            List<Method> methods = kotlin.get().methods();
+            // A value class has the same text boxed and unboxed, because the compiler chooses between the two.
+            return kotlin.get().isValueClass()
+                    ? plain(value(methods.get(0), key), format)
+                    : parts(methods.stream().map(method -> value(method, key)), Format.IN_DATA_CLASS);
         }
         throw new IllegalArgumentException(
                 "a " + key.getClass().getName() + " cannot be used as a key across processes; use an"
                         + " identifying property, such as key = \"#product.id\"");
     }
 
-    private static Object value(RecordComponent part, Record record) {
+    private static Object value(Method accessor, Object owner) {
         try {
-            part.getAccessor().setAccessible(true);
-            return part.getAccessor().invoke(record);
+            accessor.setAccessible(true);
+            return accessor.invoke(owner);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(
-                    "cannot read a key from " + record.getClass().getName(), e);
+                    "cannot read a key from " + owner.getClass().getName(), e);
         }
     }
 }
