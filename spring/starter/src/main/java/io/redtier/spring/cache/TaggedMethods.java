@@ -6,6 +6,8 @@ import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.method.TagTemplates;
 import io.redtier.runtime.method.TtlExpression;
 import io.redtier.runtime.objects.ObjectCache;
+import io.redtier.spring.reflect.DeclaredMethods;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.Arrays;
@@ -96,9 +98,22 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
                     + " has no effect with JCache annotations; use Spring's @Cacheable or @CachePut");
         }
         return new Tags(
-                stored == null ? null : TagTemplates.parse(stored.value(), method),
-                invalidated == null ? null : TagTemplates.parse(invalidated.value(), method),
-                ttl == null ? null : TtlExpression.parse(ttl.value(), method));
+                stored == null ? null : parse(method, stored, named -> TagTemplates.parse(stored.value(), named)),
+                invalidated == null ? null : parse(method, invalidated, named -> TagTemplates.parse(invalidated.value(), named)),
+                ttl == null ? null : parse(method, ttl, named -> TtlExpression.parse(ttl.value(), named)));
+    }
+
+    private static <T> T parse(Method method, Annotation annotation, Function<Method, T> parser) {
+        try {
+            return parser.apply(DeclaredMethods.of(method, annotation.annotationType()));
+        } catch (IllegalArgumentException invalid) {
+            try {
+                // Versions before 1.3.0 checked a proxy's erased types, and so accepted properties of an element's subclass.
+                return parser.apply(method);
+            } catch (IllegalArgumentException alsoInvalid) {
+                throw invalid;
+            }
+        }
     }
 
     /** Spring's interceptor for these annotations does not tell a cache which method calls it. */

@@ -3,6 +3,7 @@ package io.redtier.spring.method;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.method.AnnotatedCalls;
+import io.redtier.spring.reflect.DeclaredMethods;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
 
     private Optional<Guard> read(Method called, Class<?> target) {
         Method method = AopUtils.getMostSpecificMethod(called, target);
-        if (method.getDeclaringClass() == Object.class) {
+        if (method.getDeclaringClass() == Object.class || DeclaredMethods.isObjectMethodOfProxy(method)) {
             return Optional.empty();
         }
         RateLimited limit = find(method, target, RateLimited.class);
@@ -66,9 +67,9 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
         }
         return Optional.of(new Guard(
                 limit,
-                limit == null ? null : KeyExpression.of(limit.key(), method, beans),
+                limit == null ? null : KeyExpression.of(limit.key(), DeclaredMethods.of(method, RateLimited.class), beans),
                 lock,
-                lock == null ? null : KeyExpression.of(lock.key(), method, beans),
+                lock == null ? null : KeyExpression.of(lock.key(), DeclaredMethods.of(method, Locked.class), beans),
                 lock == null ? () -> null : schedule(method, target)));
     }
 

@@ -7,6 +7,7 @@ import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.method.DeferredWork;
 import io.redtier.spring.deferred.DeferredCalls;
+import io.redtier.spring.reflect.DeclaredMethods;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -64,7 +65,7 @@ final class IneffectiveAnnotations implements BeanPostProcessor {
                 method -> (onClass && isCallable(method)) || AnnotatedElementUtils.hasAnnotation(method, annotation));
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, annotated)) {
             notIntercepted(method, proxiesInterfaces)
-                    .or(() -> unsuitable(annotation, method, type))
+                    .or(() -> unsuitable(annotation, DeclaredMethods.of(method, annotation), type))
                     .ifPresent(problem ->
                             LOG.error("@{} does not work on {}: {}", annotation.getSimpleName(), method, problem));
         }
