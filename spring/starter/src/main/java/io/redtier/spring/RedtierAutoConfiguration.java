@@ -1,8 +1,7 @@
 package io.redtier.spring;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Redtier;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -21,17 +20,13 @@ public class RedtierAutoConfiguration {
     @ConditionalOnProperty(name = "redtier.enabled", matchIfMissing = true)
     Redtier redtier(
             RedtierProperties properties,
-            RedtierCacheProperties caches,
             RedtierWorkerProperties workers,
             ConfigurableEnvironment environment,
-            ObjectProvider<MeterRegistry> meters,
-            ObjectProvider<RedtierBuilderCustomizer> customizers) {
+            BeanFactory beans) {
         Redtier.Builder builder = Redtier.builder().workerShutdownTimeout(workers.shutdownTimeout());
-        meters.ifAvailable(builder::meterRegistry);
         properties.applyTo(builder);
-        builder.objectCaches(caches.settings()).declaredPolicies(PolicyProperties.of(environment));
-        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.build();
+        builder.declaredPolicies(PolicyProperties.of(environment));
+        return BuilderSettings.apply(builder, beans).build();
     }
 
     @Bean

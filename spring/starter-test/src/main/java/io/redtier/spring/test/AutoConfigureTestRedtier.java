@@ -6,10 +6,15 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.context.annotation.Import;
 
 /**
  * Replaces the application's library with one that uses an in-memory Redis. The test injects {@link
  * io.redtier.testkit.InMemoryRedtier} to advance the clock or stop Redis. All data is deleted before each test method.
+ *
+ * <p>In a slice such as {@code @WebMvcTest} or {@code @WebFluxTest}, the annotation also enables the request filter, caches,
+ * locks and limits. The context's {@link io.redtier.spring.RedtierBuilderCustomizer} beans apply, but cannot replace the
+ * policies or the clock. Slices do not scan for customizers, so {@code @Import} those outside the application class.
  *
  * <pre>{@code
  * @SpringBootTest
@@ -21,6 +26,7 @@ import java.lang.annotation.Target;
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@Import(RedtierImportSelector.class)
 public @interface AutoConfigureTestRedtier {
     /**
      * The policy document or the Kubernetes manifests on the class path, or manifests outside of it, as in {@code file:k8s}.

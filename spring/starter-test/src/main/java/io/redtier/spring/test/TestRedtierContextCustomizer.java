@@ -2,13 +2,15 @@ package io.redtier.spring.test;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.declared.DeclaredPolicies;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.spring.BuilderSettings;
 import io.redtier.spring.PolicyProperties;
 import io.redtier.testkit.InMemoryRedtier;
 import io.redtier.testkit.PolicyManifests;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -34,7 +36,7 @@ record TestRedtierContextCustomizer(String policies, String namespace, String wo
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
-        RootBeanDefinition kit = new RootBeanDefinition(InMemoryRedtier.class, () -> start(context.getEnvironment()));
+        RootBeanDefinition kit = new RootBeanDefinition(InMemoryRedtier.class, () -> start(context));
         kit.setDestroyMethodName("close");
         beans.registerBeanDefinition("inMemoryRedtier", kit);
         RootBeanDefinition redtier = new RootBeanDefinition(
@@ -49,30 +51,34 @@ record TestRedtierContextCustomizer(String policies, String namespace, String wo
         }
     }
 
+    private InMemoryRedtier start(ConfigurableApplicationContext context) {
+        return InMemoryRedtier.start(
+                document(context.getEnvironment()), builder -> BuilderSettings.apply(builder, context.getBeanFactory()));
+    }
+
     /** As in production, a policy document replaces the policies in the properties. */
-    private InMemoryRedtier start(ConfigurableEnvironment environment) {
+    private PolicyDocument document(ConfigurableEnvironment environment) {
         try {
             ClassPathResource file = new ClassPathResource(policies);
             Optional<PolicyManifests> manifests = policies.equals(DEFAULT_POLICIES) && !file.exists()
                     ? TestManifests.byDefault()
                     : TestManifests.at(policies);
             if (manifests.isPresent()) {
-                return InMemoryRedtier.start(
-                        manifests.get().namespace(namespace).workload(workload).document());
+                return manifests.get().namespace(namespace).workload(workload).document();
             }
             if (file.exists()) {
-                return InMemoryRedtier.start(file.getContentAsString(StandardCharsets.UTF_8));
+                return PolicyDocuments.read(file.getContentAsByteArray());
             }
             String missing = policies + " is not on the class path; put the test's policy document there,"
                     + " for example policies.json from the workload's ConfigMap";
             if (!policies.equals(DEFAULT_POLICIES)) {
                 throw new FileNotFoundException(missing);
             }
-            return InMemoryRedtier.start(DeclaredPolicies.of(PolicyProperties.withoutConnection(environment))
+            return DeclaredPolicies.of(PolicyProperties.withoutConnection(environment))
                     .orElseThrow(() -> new FileNotFoundException(
                             missing + ", or declare policies in properties such as redtier.caches.<name>.ttl;"
                                     + " manifests in redtier/policies.yaml need the dependency redtier-testkit-yaml"))
-                    .document());
+                    .document();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
