@@ -37,6 +37,7 @@ import io.redtier.runtime.lock.LockServices;
 import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
+import io.redtier.runtime.objects.PolicyTransitions;
 import io.redtier.runtime.policy.PolicyFile;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
@@ -230,9 +231,12 @@ public final class HandleFactory implements AutoCloseable {
 
     /** Creates the caches of the integrations with frameworks. */
     public ObjectCaches objectCaches(ObjectCacheSettings settings, Tracing tracing) {
+        PolicyTransitions transitions = new PolicyTransitions(cacheWorkers.pending());
+        policies.activateWith(transitions::activate);
         ObjectCaches.Parts parts = new ObjectCaches.Parts(
                 name -> new LabeledCache(name, policies, meters, cacheWorkers, backgroundTasks.operations, time),
                 (name, type) -> new WriteBehindCache<>(values(name, type), changes(name, type)),
+                transitions,
                 policies::signingKey,
                 backgroundTasks.operations::executeForCaller);
         return new ObjectCaches(parts, cacheJson, settings, time, tracing);

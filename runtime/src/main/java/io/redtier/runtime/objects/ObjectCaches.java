@@ -27,12 +27,14 @@ public final class ObjectCaches {
      *
      * @param entries       creates the entries of a cache
      * @param changes       creates its write-behind changes, for one type
+     * @param transitions   follows the policies that arrive and go
      * @param signingKey    gives the key of the binding Secret; empty if none is mounted
      * @param blockingCalls threads that may wait for Redis
      */
     public record Parts(
             Function<String, LabeledCache> entries,
             BiFunction<String, JavaType, WriteBehindCache<Object>> changes,
+            PolicyTransitions transitions,
             Supplier<Optional<String>> signingKey,
             Executor blockingCalls) {}
 
@@ -82,14 +84,23 @@ public final class ObjectCaches {
         shared.values().stream().map(Shared::fallback).filter(Objects::nonNull).forEach(LocalFallback::clear);
     }
 
+    /** Returns the presence of the policy of a cache that the application uses. */
+    public PolicyPresence presence(String name) {
+        return parts.transitions().use(KeySchema.cacheName(name));
+    }
+
+    private Shared share(String name) {
+        PolicyPresence presence = presence(name);
+        LocalFallback fallback = settings.fallbackTtl() == null ? null : new LocalFallback(settings, time);
+        if (fallback != null) {
+            // Puts, and the evictions of other instances, change only Redis while the cache has a policy.
+            presence.onChange(fallback::clear);
+        }
+        return new Shared(parts.entries().apply(name), new AllowedClasses(), fallback, new AtomicReference<>());
+    }
+
     private ObjectCache create(Handle handle) {
-        Shared cache = shared.computeIfAbsent(
-                handle.name(),
-                name -> new Shared(
-                        parts.entries().apply(name),
-                        new AllowedClasses(),
-                        settings.fallbackTtl() == null ? null : new LocalFallback(settings, time),
-                        new AtomicReference<>()));
+        Shared cache = shared.computeIfAbsent(handle.name(), this::share);
         ObjectGraphs graphs = new ObjectGraphs(handle.loader(), cache.allowed().forType(handle.type()));
         ObjectCache created = new ObjectCache(
                 new Entries(

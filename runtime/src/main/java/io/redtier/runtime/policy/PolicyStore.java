@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -60,6 +61,7 @@ public final class PolicyStore implements AutoCloseable {
 
     private volatile ActivePolicy active = ActivePolicy.NONE;
     private volatile Consumer<PolicyDocument> preparation = document -> {};
+    private volatile BiConsumer<PolicyDocument, Runnable> activation = (document, activate) -> activate.run();
     private boolean closed;
 
     /**
@@ -96,6 +98,11 @@ public final class PolicyStore implements AutoCloseable {
     /** Sets what runs before a newer document may take effect, in the thread of the source. It may block briefly. */
     public void prepareWith(Consumer<PolicyDocument> preparation) {
         this.preparation = preparation;
+    }
+
+    /** Sets a wrapper for the step that makes a document visible. The wrapper must run the step, and must not block. */
+    public void activateWith(BiConsumer<PolicyDocument, Runnable> activation) {
+        this.activation = activation;
     }
 
     /** Why the last document of a source was refused; empty if none was. */
@@ -295,7 +302,7 @@ public final class PolicyStore implements AutoCloseable {
                 errors.remove(PolicyFeed.source(name));
             }
         });
-        active = now;
+        activation.accept(document, () -> active = now);
         kept.forEach((name, connection) -> feeds.computeIfAbsent(name, feedOf -> {
             PolicyFeed feed =
                     new PolicyFeed(name, connection, this, instance, predecessors.getOrDefault(name, List.of()));

@@ -1,0 +1,34 @@
+package io.redtier.runtime.objects;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Tracks whether a policy declares one cache. A suspended cache counts as declared. Thread-safe. */
+public final class PolicyPresence {
+    private final AtomicLong changes = new AtomicLong();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    PolicyPresence() {}
+
+    /** Returns how often a policy has arrived or gone since the process started. */
+    public long changes() {
+        return changes.get();
+    }
+
+    public boolean isDeclared() {
+        return changes() % 2 == 1;
+    }
+
+    /** Calls the listener whenever a policy arrives or goes. The listener must neither block nor throw. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    void update(boolean declared) {
+        if (declared != isDeclared()) {
+            changes.incrementAndGet();
+            listeners.forEach(Runnable::run);
+        }
+    }
+}
