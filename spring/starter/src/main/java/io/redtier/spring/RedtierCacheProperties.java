@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of all caches of an application.
  *
  * @param fallback           What a cache without a policy does: run the method for each call, or keep values in this process.
+ *                           If unset, a provider that the application has configured serves the cache.
  * @param fallbackTtl        How long the local fallback keeps a value. Evictions do not reach other instances.
  * @param fallbackMaxEntries How many values the local fallback keeps per cache.
  * @param transactionAware   Whether puts and evictions in a transaction wait for its commit.

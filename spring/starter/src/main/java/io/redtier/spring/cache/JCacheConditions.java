@@ -40,7 +40,7 @@ final class JCacheConditions {
                             .allMatch(name -> isOfSpringBoot(beans, name));
         }
 
-        private static boolean isOfSpringBoot(ConfigurableListableBeanFactory beans, String name) {
+        static boolean isOfSpringBoot(ConfigurableListableBeanFactory beans, String name) {
             String factory = beans.containsBeanDefinition(name)
                     ? beans.getBeanDefinition(name).getFactoryBeanName()
                     : null;

@@ -38,14 +38,14 @@ final class MethodCaches {
         List<Cache> typed = new ArrayList<>(caches.size());
         BasicOperation operation = context.getOperation();
         for (Cache cache : caches) {
-            boolean deferred = cache.getClass().getName().equals(TRANSACTION_AWARE);
+            boolean deferred = defersWrites(cache);
             Cache target = deferred ? targetOf(cache) : cache;
-            boolean adapts = target instanceof PolicyCache
+            boolean adapts = target instanceof AdaptableCache
                     && !(operation instanceof CacheEvictOperation)
                     && (deferred || !(target instanceof CachedCall));
             typed.add(
                     adapts
-                            ? ((PolicyCache) target)
+                            ? ((AdaptableCache) target)
                                     .forCall(
                                             type(context),
                                             operation instanceof CacheableOperation,
@@ -58,12 +58,16 @@ final class MethodCaches {
 
     /** Returns a cache that records its evictions if it is Redtier's, and any other unchanged. */
     static Cache recordingIn(ReactiveEvictions evictions, Cache cache) {
-        boolean deferred = cache.getClass().getName().equals(TRANSACTION_AWARE);
+        boolean deferred = defersWrites(cache);
         Cache target = deferred ? targetOf(cache) : cache;
-        return target instanceof PolicyCache own ? own.recordingIn(evictions, deferred) : cache;
+        return target instanceof AdaptableCache own ? own.recordingIn(evictions, deferred) : cache;
     }
 
-    private static Cache targetOf(Cache decorator) {
+    static boolean defersWrites(Cache cache) {
+        return cache.getClass().getName().equals(TRANSACTION_AWARE);
+    }
+
+    static Cache targetOf(Cache decorator) {
         return (Cache) ReflectionUtils.invokeMethod(
                 ReflectionUtils.findMethod(decorator.getClass(), "getTargetCache"), decorator);
     }

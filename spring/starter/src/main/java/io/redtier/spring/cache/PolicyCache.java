@@ -8,12 +8,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.springframework.cache.Cache;
 import org.springframework.cache.support.NullValue;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /** A cache of the policy document, as Spring calls it. Thread-safe. */
-class PolicyCache implements Cache {
+class PolicyCache implements AdaptableCache {
     private static final Runnable NOTHING = () -> {};
 
     private final String name;
@@ -41,7 +40,8 @@ class PolicyCache implements Cache {
      * @param deferredWrites whether writes wait for the commit even if those of this cache do not
      * @param view           adds the tags and the TTL of the result; null if the method declares neither
      */
-    PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites, UnaryOperator<ObjectCache> view) {
+    @Override
+    public PolicyCache forCall(Type type, boolean isRead, boolean deferredWrites, UnaryOperator<ObjectCache> view) {
         ObjectCache plain = manager.objects(name, type);
         ObjectCache typed = view == null ? plain : view.apply(plain);
         boolean deferred = transactionAware || deferredWrites;
@@ -50,8 +50,8 @@ class PolicyCache implements Cache {
                 : new PolicyCache(name, manager, typed, deferred);
     }
 
-    /** Returns this cache for one call of a reactive method that evicts. */
-    PolicyCache recordingIn(ReactiveEvictions evictions, boolean deferredWrites) {
+    @Override
+    public PolicyCache recordingIn(ReactiveEvictions evictions, boolean deferredWrites) {
         return new PolicyCache(name, manager, objects, transactionAware || deferredWrites) {
             @Override
             Runnable beginEviction(Object key) {

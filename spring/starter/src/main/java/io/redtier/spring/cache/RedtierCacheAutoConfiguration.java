@@ -21,6 +21,7 @@ import org.springframework.cache.interceptor.SimpleKeyGenerator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
@@ -34,6 +35,7 @@ import org.springframework.util.function.SingletonSupplier;
             "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
         })
 @ConditionalOnBean(Redtier.class)
+@Import(FallbackProvider.class)
 public class RedtierCacheAutoConfiguration {
     /** Whatever {@code spring.cache.type} says: the application may define a RedtierCacheManager as a second one. */
     @Bean
@@ -62,8 +64,8 @@ public class RedtierCacheAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(CacheManager.class)
         @Conditional(JCacheConditions.WithoutJCache.class)
-        RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties) {
-            return new RedtierCacheManager(redtier, properties.transactionAware());
+        RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
+            return provider.newManager(redtier, properties.transactionAware());
         }
 
         /** For annotations that name it. It is not injected by type, so it competes with no resolver of the application. */

@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 
 /** Adds Redtier's cache manager as the primary one, in addition to the JCache manager that Spring Boot creates. */
@@ -17,11 +18,12 @@ import org.springframework.context.annotation.Primary;
             "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
         })
 @ConditionalOnBean(Redtier.class)
+@Import(FallbackProvider.class)
 public class RedtierJCacheAutoConfiguration {
     @Bean
     @Primary
     @Conditional(JCacheConditions.AfterJCache.class)
-    RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties) {
-        return new RedtierCacheManager(redtier, properties.transactionAware());
+    RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
+        return provider.newManager(redtier, properties.transactionAware());
     }
 }
