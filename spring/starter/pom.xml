@@ -133,6 +133,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-redis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-core</artifactId>
       <scope>test</scope>
@@ -282,6 +287,7 @@
             <configuration>
               <includes combine.self="override">
                 <include>**/SpringCacheIT.java</include>
+                <include>**/CacheProvidersIT.java</include>
               </includes>
             </configuration>
           </plugin>
