@@ -58,6 +58,7 @@ record CacheStore(
     private static final Script HOLD = Script.load("cache_hold");
     static final Script WRITTEN = Script.load("cache_room", "cache_written");
     private static final Script UNBLOCK = Script.load("cache_unblock");
+    private static final Script RENEW = Script.load("compare_and_expire");
     private static final String NOBODY = "";
 
     /** Returns this entry for a caller that needs the lease to replace a stale value. */
@@ -154,6 +155,10 @@ record CacheStore(
 
     private String leaseKey() {
         return KeySchema.leaseKey(valueKey);
+    }
+
+    ScriptCall renewCall(String owner, Duration lease) {
+        return new ScriptCall(RENEW, List.of(leaseKey()), List.of(bytes(owner), bytes(lease.toMillis())), null);
     }
 
     void releaseLease(String owner) {

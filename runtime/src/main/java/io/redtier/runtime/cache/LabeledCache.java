@@ -227,6 +227,26 @@ public final class LabeledCache {
         return operations.run(() -> loads.load(miss, first, loader));
     }
 
+    /** Begins a call with stampede protection whose caller runs the method itself; null if the cache is not active. */
+    public SplitCall beginCall(String key) {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        return snapshot == null ? null : new SplitCall(snapshot, key, refresher);
+    }
+
+    /** Returns whether the current thread runs a method whose result replaces the stored value of a key. */
+    public boolean isReplacing(String key) {
+        return snapshots.origin().loads().isReplacing(key);
+    }
+
+    /** Reports a miss to which the policy's {@code staleIfError}, if any, cannot apply. */
+    public void reportUnprotectedMiss() {
+        CacheSnapshot<LabeledEntry> snapshot = snapshots.readable();
+        if (snapshot != null && snapshot.policy().staleIfError() != null) {
+            meters.report("staleIfError needs sync = true for some calls, such as asynchronous calls and calls in a"
+                    + " transaction; use @Cacheable(sync = true)");
+        }
+    }
+
     /** Begins a load that neither waits for others nor makes them wait. */
     public SharedLoad beginLoad(String key) {
         return SharedLoad.begin(snapshots.readable(), key);

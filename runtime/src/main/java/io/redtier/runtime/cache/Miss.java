@@ -32,6 +32,7 @@ final class Miss<T> {
     private LeasedLoad<T> lease;
 
     private boolean granted;
+    private boolean loadsAlone;
     private volatile boolean delayed;
 
     /** The stale entry that this caller reloads, or null. */
@@ -68,7 +69,7 @@ final class Miss<T> {
 
     /** Begins the wait. */
     Next<T> join() {
-        if (snapshot == null) {
+        if (snapshot == null || origin.loads().isReplacing(key)) {
             return alone();
         }
         nextAttempt();
@@ -135,6 +136,7 @@ final class Miss<T> {
     }
 
     private Next<T> alone() {
+        loadsAlone = true;
         return new Next<>(null, origin.loads().alone(caller));
     }
 
@@ -264,7 +266,7 @@ final class Miss<T> {
     }
 
     Turn await(CompletableFuture<Turn> turn) {
-        return origin.loads().await(turn, caller);
+        return loadsAlone ? origin.loads().await(turn, caller) : origin.loads().awaitUnlessCyclic(key, turn, caller);
     }
 
     boolean reloads() {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class SharedLoad {
     /** Only version 0.2.0 waits for a shared lease, so it can outlast slow methods whatever the policy's lease is. */
-    private static final Duration MIN_LEASE = Duration.ofMinutes(5);
+    static final Duration MIN_LEASE = Duration.ofMinutes(5);
 
     private static final SharedLoad NOT_STORED = new SharedLoad(null, false);
 
@@ -53,12 +53,6 @@ public final class SharedLoad {
     }
 
     private static SharedLoad joined(LeasedLoad<LabeledEntry> wanted, byte[] reply) {
-        if (wanted.snapshot().policy().staleIfError() != null) {
-            wanted.snapshot()
-                    .meters()
-                    .report("staleIfError cannot serve stale values to a method without sync = true;"
-                            + " use @Cacheable(sync = true)");
-        }
         if (reply == null || reply.length == 0) {
             wanted.snapshot().meters().count(CacheMeters.Event.BYPASS);
             return NOT_STORED;
@@ -72,21 +66,27 @@ public final class SharedLoad {
         return load != null;
     }
 
-    /** Stores the entry, unless the key was invalidated meanwhile. Null stores nothing. */
-    public void store(LabeledEntry entry) {
-        if (load != null) {
-            load.store(entry, countLoad(), load.snapshot().policy().ttl());
-        }
+    /** Stores the entry, unless the key was invalidated meanwhile. Null stores nothing. Returns whether it was stored. */
+    public boolean store(LabeledEntry entry) {
+        return load != null && load.store(entry, countLoad(), load.snapshot().policy().ttl());
     }
 
     /** Ends a load that has nothing to store. */
     public void abandon() {
+        if (load != null && load.snapshot().policy().staleIfError() != null) {
+            countLoad();
+            // The result may have been an answer or uncacheable.
+            load.remove();
+        } else {
+            release();
+        }
+    }
+
+    /** Ends a load without changing the stored value. */
+    void release() {
         if (load != null) {
             countLoad();
-            if (load.snapshot().policy().staleIfError() != null) {
-                // The result may have been an answer or uncacheable.
-                load.remove();
-            } else if (ownsLease) {
+            if (ownsLease) {
                 load.release();
             }
         }

@@ -139,6 +139,12 @@ public final class CacheLoads {
         return keys.isRunning(key);
     }
 
+    /** Returns whether the current thread runs a load that replaces the stored value of a key. */
+    public boolean isReplacing(String key) {
+        LoadContext context = LoadContext.current();
+        return context != null && context.isReplacing(gate, key);
+    }
+
     /** Starts a refresh; null if the key is being loaded, or if callers need the slots. */
     public Load tryRefresh(String key) {
         Slot slot = gate.tryBackground();
@@ -161,6 +167,19 @@ public final class CacheLoads {
             slot = gate.tryBackground();
         }
         return new Load(keys, Set.of(), slot, null);
+    }
+
+    /** As {@link #await}, but returns {@link Turn#ALONE} if the key's loader waits for a load of this caller. */
+    public Turn awaitUnlessCyclic(String key, CompletableFuture<Turn> turn, Caller caller) {
+        if (turn.isDone() || caller.context() == null) {
+            return await(turn, caller);
+        }
+        NestedWait wait = new NestedWait(caller.context(), gate, key);
+        try {
+            return !wait.tryBegin() && turn.cancel(false) ? Turn.ALONE : await(turn, caller);
+        } finally {
+            wait.end();
+        }
     }
 
     /** Blocks until a turn comes. An interrupted caller stops waiting: it gets a load of its own, or a rejection. */

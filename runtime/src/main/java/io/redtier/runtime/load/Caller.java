@@ -14,6 +14,7 @@ public final class Caller {
     private int loadsInVain;
     private int failedLoads;
     private String key;
+    private boolean sharesFailures = true;
 
     /** Gives the turn from a load that has ended since the caller left its wait; see {@link RunningLoad}. */
     private Supplier<Turn> missed;
@@ -26,6 +27,13 @@ public final class Caller {
     /** Begins a call in the current thread. */
     public static Caller now() {
         return new Caller(System.nanoTime(), LoadContext.current());
+    }
+
+    /** As {@link #now}, for a call that runs its own load as soon as the load of another caller has failed. */
+    public static Caller withOwnFailures() {
+        Caller caller = now();
+        caller.sharesFailures = false;
+        return caller;
     }
 
     /** Returns the same call for a further key. */
@@ -67,8 +75,8 @@ public final class Caller {
 
     /** Returns the caller's turn after a load has ended; null if it keeps waiting. */
     Turn turnAfter(long loadStart, Turn outcome, boolean latestLoad) {
-        if (outcome instanceof Turn.Alone) {
-            return outcome;
+        if (outcome instanceof Turn.Alone || (outcome instanceof Turn.Failed && !sharesFailures)) {
+            return Turn.ALONE;
         }
         if (!beganBefore(loadStart)) {
             return null;

@@ -17,7 +17,7 @@ public final class Load implements Turn {
     private final KeyLoads owner;
     private final Set<String> keys;
     private final LoadGate.Slot slot;
-    private final LoadContext context;
+    private volatile LoadContext context;
     private final long startedAt = System.nanoTime();
     private final AtomicBoolean ended = new AtomicBoolean();
     private Timeout expiry;
@@ -27,7 +27,7 @@ public final class Load implements Turn {
         this.owner = owner;
         this.keys = keys;
         this.slot = slot;
-        this.context = new LoadContext(slot, keys, outer);
+        this.context = new LoadContext(slot, keys, false, outer);
     }
 
     public Set<String> keys() {
@@ -36,6 +36,16 @@ public final class Load implements Turn {
 
     long startedAt() {
         return startedAt;
+    }
+
+    /**
+     * Declares that the current thread runs this load for a key, so that nested reads recognize the key even if the load is not
+     * shared.
+     *
+     * @param replaces whether the key has a stored value, which the loader must not read and thereby renew
+     */
+    public void runsFor(String key, boolean replaces) {
+        context = new LoadContext(slot, Set.of(key), replaces, LoadContext.current());
     }
 
     /** Calls the loader, whose reads of the same cache then use the slot of this load. */

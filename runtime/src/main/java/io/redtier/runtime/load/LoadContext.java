@@ -14,7 +14,11 @@ public final class LoadContext {
     private final Set<String> keys;
     private final LoadContext outer;
 
-    LoadContext(LoadGate.Slot slot, Set<String> keys, LoadContext outer) {
+    /** Whether the load replaces a value that is still stored. */
+    private final boolean replaces;
+
+    LoadContext(LoadGate.Slot slot, Set<String> keys, boolean replaces, LoadContext outer) {
+        this.replaces = replaces;
         this.slot = slot;
         this.keys = keys;
         this.outer = outer;
@@ -49,6 +53,15 @@ public final class LoadContext {
             }
         }
         return null;
+    }
+
+    boolean isReplacing(LoadGate gate, String key) {
+        for (LoadContext load = this; load != null; load = load.outer) {
+            if (load.replaces && load.slot.isOpenIn(gate) && load.keys.contains(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isLoading(LoadGate gate, String key) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *       Redis, or has seen a load end that stored nothing. Callers do not wait again for a lease that has outlasted
  *       {@code maxWait} and such a load.
  *   <li>A caller gets the outcome only of a load that started after its call began. After two such loads without a value, it
- *       gets their failure or loads alone.
+ *       gets their failure or loads alone. A {@link Caller#withOwnFailures} loads alone after the first failure.
  * </ul>
  *
  * <p>It has no clock, thread or I/O. {@link KeyLoads} reports each event, and then carries out what {@link #advance} returns.

@@ -75,9 +75,12 @@ record Entries(
         return null;
     }
 
-    /** Returns the value of what was found, counted as a hit; null if nothing was found, or it is not this caller's. */
+    /**
+     * Returns the value of what was found, counted as a hit; null if nothing was found, or it is not this caller's. A method
+     * does not get the value that it replaces, which it would otherwise renew for ever.
+     */
     Lookup<Object> serve(CacheKey key, Lookup<LabeledEntry> found) {
-        if (found == null || found.value() == null) {
+        if (found == null || found.value() == null || redis.isReplacing(key.text())) {
             return null;
         }
         try {

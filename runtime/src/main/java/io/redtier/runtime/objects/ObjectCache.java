@@ -102,6 +102,12 @@ public sealed class ObjectCache permits TracedObjectCache {
         return splitRead(key).read();
     }
 
+    /** As {@link #read}, with stampede protection and {@code staleIfError}. Other callers wait until the caller ends its miss. */
+    public Read readProtected(Object key) {
+        SplitRead unprotected = splitRead(key);
+        return new ProtectedRead(entries, changes, unprotected.key(), unprotected).read();
+    }
+
     /** As {@link #read}, without blocking. */
     public CompletableFuture<Read> readAsync(Object key) {
         return readAsync(key, false);

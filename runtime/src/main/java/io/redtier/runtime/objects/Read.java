@@ -6,16 +6,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The first half of a cached call whose method the framework runs itself. After a miss, the caller ends it with either the
- * action that {@link #prepareStore} returns or {@link #abandon}.
+ * The first half of a cached call whose method the framework runs itself. After a miss, the caller ends it with the
+ * action that {@link #prepareStore} returns, {@link #fail} or {@link #abandon}.
  *
  * @param hit       the cached value; null for a miss
  * @param storing   encodes a result and returns the action that stores it
  * @param abandoned releases what the miss holds
  * @param load      the method's slot under the {@code loadLimit}; null if it needs none
+ * @param failing   implements {@link #fail}; null if a failure only abandons the miss
  */
-public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load) {
+public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load, Function<Throwable, Lookup<Object>> failing) {
     static final Runnable NOTHING = () -> {};
+
+    Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load) {
+        this(hit, storing, abandoned, load, null);
+    }
 
     /** Returns a hit, or for null a miss whose result is not stored. */
     static Read of(Lookup<Object> hit) {
@@ -38,8 +43,11 @@ public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runna
 
     /** Stops counting the method as a load. */
     public void freeSlot() {
-        if (load != null) {
+        if (load != null && load.keys().isEmpty()) {
             load.abandon();
+        } else if (load != null) {
+            // Other callers still wait for the outcome.
+            load.freeSlot();
         }
     }
 
@@ -47,6 +55,15 @@ public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runna
     public Runnable prepareStore(Object value) {
         freeSlot();
         return storing.apply(value);
+    }
+
+    /** Ends a miss whose method has failed. Returns the value that the policy serves instead, or null. */
+    public Lookup<Object> fail(Throwable failure) {
+        if (failing == null) {
+            abandon();
+            return null;
+        }
+        return failing.apply(failure);
     }
 
     /** Ends a miss that has no result to store. */

@@ -40,6 +40,12 @@ record SplitRead(
         if (first.hit() != null) {
             return first;
         }
+        redis().reportUnprotectedMiss();
+        return load(first);
+    }
+
+    /** Continues after a miss. */
+    Read load(Read first) {
         GatedCalls gate = redis().gatedCalls();
         Caller caller = Caller.now();
         CompletableFuture<Turn> request = gate.request(caller);
@@ -63,6 +69,7 @@ record SplitRead(
             if (first.hit() != null) {
                 return CompletableFuture.completedFuture(first);
             }
+            redis().reportUnprotectedMiss();
             CompletableFuture<Load> acquired = redis().gatedCalls().acquire(caller);
             boolean waited = !acquired.isDone();
             return acquired.thenCompose(load -> {

@@ -56,6 +56,14 @@ final class TracedObjectCache extends ObjectCache {
     }
 
     @Override
+    public Read readProtected(Object key) {
+        TraceSpan caller = tracing.current();
+        return timingLoad(
+                caller,
+                TracedCalls.call(startRead(caller), () -> super.readProtected(key), TracedObjectCache::describe));
+    }
+
+    @Override
     public CompletableFuture<Read> readAsync(Object key, boolean mayBlock) {
         TraceSpan caller = tracing.current();
         return TracedCalls.callAsync(
@@ -90,7 +98,11 @@ final class TracedObjectCache extends ObjectCache {
                     end.run();
                     read.abandon();
                 },
-                read.load());
+                read.load(),
+                failure -> {
+                    end.run();
+                    return read.fail(failure);
+                });
     }
 
     @Override

@@ -24,13 +24,25 @@ final class CachedCall extends PolicyCache {
 
     private volatile boolean ended;
 
+    /** Whether the policy's stampede protection and {@code staleIfError} apply. Only the caller's thread uses this field. */
+    private boolean isProtected;
+
     CachedCall(String name, RedtierCacheManager manager, ObjectCache objects, boolean transactionAware) {
         super(name, manager, objects, transactionAware);
     }
 
     @Override
     public ValueWrapper get(Object key) {
-        return remembered(call(() -> objects().read(SpringKeys.of(key))));
+        Object own = SpringKeys.of(key);
+        return remembered(call(() -> isProtected ? objects().readProtected(own) : objects().read(own)));
+    }
+
+    void setProtected(boolean isProtected) {
+        this.isProtected = isProtected;
+    }
+
+    boolean isProtected() {
+        return isProtected;
     }
 
     /** Spring runs the method where this future completes, so a thread that may block does the lookup itself. */
@@ -86,6 +98,12 @@ final class CachedCall extends PolicyCache {
         if (read != null) {
             write(read.prepareStore(value), read::abandon);
         }
+    }
+
+    /** Ends a miss whose method has failed. Returns the value that the policy serves instead, or null. */
+    ValueWrapper fail(Throwable failure) {
+        Read read = miss.getAndSet(null);
+        return read == null ? null : wrapped(read.fail(failure));
     }
 
     /** Ends a miss whose result was not put: the method has failed, {@code unless} applies, or another cache had a hit. */

@@ -4,7 +4,11 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
@@ -12,6 +16,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -32,15 +37,28 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
     };
 
     private final transient MethodCaches methods = new MethodCaches();
+    private final transient Map<Method, Boolean> blocking = new ConcurrentHashMap<>();
+    private final boolean requireSync;
 
     private static final class Call {
         final List<CachedCall> reads = new ArrayList<>(1);
         /** Null unless the method is reactive and evicts. */
         ReactiveEvictions evictions;
+        /** The number of caches of all operations and providers. */
+        int caches;
+
+        boolean isProtected() {
+            return !reads.isEmpty() && reads.get(0).isProtected();
+        }
     }
 
-    /** Takes over the configuration of the standard interceptor, without creating its beans early. */
-    RedtierCacheInterceptor(CacheInterceptor standard) {
+    /**
+     * Takes over the configuration of the standard interceptor, without creating its beans early.
+     *
+     * @param requireSync whether only methods with {@code sync = true} get stampede protection
+     */
+    RedtierCacheInterceptor(CacheInterceptor standard, boolean requireSync) {
+        this.requireSync = requireSync;
         configure(
                 () -> new RejectingErrorHandler(standard.getErrorHandler()),
                 standard::getKeyGenerator,
@@ -75,7 +93,28 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
                 previous = read;
             }
         }
+        // Spring resolves the caches of all operations before it reads the first.
+        call.caches += caches.size();
+        if (!reads.isEmpty()) {
+            reads.get(0).setProtected(call.caches == 1 && mayWaitForOthers(context.getMethod()));
+        }
         return caches;
+    }
+
+    /** A transaction may hold a lock or a connection that the loader needs, and its own result may be uncommitted. */
+    private boolean mayWaitForOthers(Method method) {
+        return !requireSync
+                && blocking.computeIfAbsent(method, RedtierCacheInterceptor::isBlocking)
+                && CallingThread.mayBlock()
+                && !Transactions.isActive();
+    }
+
+    private static boolean isBlocking(Method method) {
+        Class<?> type = method.getReturnType();
+        return !Future.class.isAssignableFrom(type)
+                && !CompletionStage.class.isAssignableFrom(type)
+                && !IS_REACTIVE.get(type)
+                && !KotlinDetector.isSuspendingFunction(method);
     }
 
     @Override
@@ -88,15 +127,30 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
         try {
             result = super.execute(() -> invoke(invoker, reads), target, method, arguments);
         } catch (RuntimeException | Error e) {
+            if (call.isProtected() && e instanceof CacheOperationInvoker.ThrowableWrapper thrown) {
+                Cache.ValueWrapper stored = reads.get(0).fail(thrown.getOriginal());
+                if (stored != null) {
+                    return asResult(stored.get(), method);
+                }
+            }
             end(reads);
             throw e;
         } finally {
             CALL.set(outer);
         }
+        if (call.isProtected()) {
+            end(reads);
+            return result;
+        }
         if (call.evictions != null) {
             result = call.evictions.attachTo(result, method, target);
         }
         return reads.isEmpty() ? result : endingAfter(result, method, () -> end(reads));
+    }
+
+    /** Spring caches the content of an {@code Optional}. */
+    private static Object asResult(Object cached, Method method) {
+        return method.getReturnType() == Optional.class ? Optional.ofNullable(cached) : cached;
     }
 
     private static Object invoke(CacheOperationInvoker invoker, List<CachedCall> reads) {

@@ -14,6 +14,13 @@ final class Transactions {
 
     private Transactions() {}
 
+    /** Returns whether the current thread is in a transaction, or in a scope that defers writes like one. */
+    static boolean isActive() {
+        return AVAILABLE
+                && (TransactionSynchronizationManager.isActualTransactionActive()
+                        || TransactionSynchronizationManager.isSynchronizationActive());
+    }
+
     /** Runs {@code write} after the commit, or {@code otherwise} after a rollback; without a transaction it writes now. */
     static void afterCommit(Runnable write, Runnable otherwise) {
         if (!AVAILABLE || !Deferred.register(write, otherwise)) {

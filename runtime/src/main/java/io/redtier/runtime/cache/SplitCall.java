@@ -1,0 +1,97 @@
+package io.redtier.runtime.cache;
+
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.document.CacheEntry.StampedeProtection;
+import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.load.Load;
+import java.util.function.Function;
+
+/** One blocking call with stampede protection, up to the point where its caller runs the method. Not thread-safe. */
+public final class SplitCall {
+    private final CacheSnapshot<LabeledEntry> snapshot;
+    private final String key;
+    private final Refresher refresher;
+
+    /** The entry that {@link #find} has read from Redis, which may be stale; or null. */
+    private Decoded<LabeledEntry> stored;
+
+    private RedisUnavailableException readFailure;
+
+    SplitCall(CacheSnapshot<LabeledEntry> snapshot, String key, Refresher refresher) {
+        this.snapshot = snapshot;
+        this.key = key;
+        this.refresher = refresher;
+    }
+
+    /** As {@link LabeledCache#find}. */
+    public Lookup<LabeledEntry> find() {
+        Lookup<LabeledEntry> near = snapshot.nearHit(key);
+        if (near != null) {
+            return near;
+        }
+        try {
+            CacheStore store = snapshot.store(key);
+            NearCache.Mark mark = snapshot.mark(key);
+            stored = snapshot.decodeAnyAge(store, snapshot.read(store));
+            if (stored == null || snapshot.isStale(stored.metadata())) {
+                return null;
+            }
+            snapshot.keepNear(key, store, mark, stored);
+            return CacheSnapshot.lookup(stored);
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            readFailure = e;
+            return snapshot.stale(key);
+        }
+    }
+
+    /** Starts the early refresh of a hit; null if none is due, or another caller runs it. */
+    public SplitLoad tryRefresh() {
+        long left = stored == null || stored.value().isAbsence() ? -1 : refresher.begin(snapshot, key, stored.metadata());
+        if (left < 0) {
+            return null;
+        }
+        Load load = Refresher.tryStart(snapshot, key);
+        SplitLoad refresh = null;
+        try {
+            LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
+            if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
+                refresh = new SplitLoad(snapshot, Miss.refreshing(lease), load, refresher);
+            }
+        } catch (RedisUnavailableException e) {
+            refresher.failed(snapshot, e);
+        } finally {
+            if (load != null && refresh == null) {
+                load.abandon();
+            }
+            refresher.end(key);
+        }
+        return refresh;
+    }
+
+    /** Returns whether the policy lets only one caller load after this miss. Otherwise, use a {@link SharedLoad}. */
+    public boolean isExclusive() {
+        return snapshot.policy().stampedeProtection().mode() == StampedeProtection.Mode.Lock
+                || (stored != null && snapshot.isStale(stored.metadata()));
+    }
+
+    /**
+     * Blocks after a miss until the caller has an entry, or is to run the method.
+     *
+     * @param onLoad becomes responsible for ending the load
+     */
+    public <R> R await(Function<Lookup<LabeledEntry>, R> onEntry, Function<SplitLoad, R> onLoad) {
+        Miss<LabeledEntry> miss = Miss.of(snapshot, key, Caller.withOwnFailures());
+        return BlockingLoads.await(
+                miss, readFailure == null ? miss.join() : miss.withoutRedis(readFailure), onEntry, load -> {
+                    try {
+                        return onLoad.apply(new SplitLoad(snapshot, miss, load, null));
+                    } catch (Throwable e) {
+                        load.abandon();
+                        throw e;
+                    }
+                });
+    }
+}
