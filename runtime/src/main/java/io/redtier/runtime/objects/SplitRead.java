@@ -40,7 +40,7 @@ record SplitRead(
         if (first.hit() != null) {
             return first;
         }
-        redis().reportUnprotectedMiss();
+        reportMiss();
         return load(first);
     }
 
@@ -69,7 +69,7 @@ record SplitRead(
             if (first.hit() != null) {
                 return CompletableFuture.completedFuture(first);
             }
-            redis().reportUnprotectedMiss();
+            reportMiss();
             CompletableFuture<Load> acquired = redis().gatedCalls().acquire(caller);
             boolean waited = !acquired.isDone();
             return acquired.thenCompose(load -> {
@@ -86,6 +86,12 @@ record SplitRead(
                         throw new CompletionException(AsyncOperations.cause(failure));
                     });
         });
+    }
+
+    private void reportMiss() {
+        if (key != null) {
+            redis().reportUnprotectedMiss();
+        }
     }
 
     private Read find() {
