@@ -8,16 +8,19 @@ import io.quarkus.cache.CacheInvalidate;
 import io.quarkus.cache.CacheInvalidateAll;
 import io.quarkus.cache.CacheResult;
 import io.quarkus.cache.deployment.CacheManagerInfoBuildItem;
+import io.quarkus.cache.runtime.CacheBuildConfig;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
+import io.redtier.quarkus.cache.CacheBackends;
 import io.redtier.quarkus.cache.CacheRecorder;
 import io.redtier.quarkus.cache.CachedMethod;
 import io.redtier.quarkus.cache.CachedMethodInterceptor;
 import io.redtier.quarkus.cache.EvictingMethod;
 import io.redtier.quarkus.cache.EvictingMethodInterceptor;
+import io.redtier.quarkus.cache.IgnoredPolicies;
 import io.redtier.quarkus.cache.InvalidateTagsInterceptor;
 import io.redtier.quarkus.cache.InvalidatingMethod;
 import io.redtier.runtime.CacheTags;
@@ -33,11 +36,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.ConfigProvider;
+import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTransformation;
+import org.jboss.jandex.AnnotationValue;
+import org.jboss.jandex.DotName;
 
 /** Offers quarkus-cache the caches of the policy document, with values of the types that its methods return, and with tags. */
 class CacheProcessor {
+    private static final DotName CACHE_RESULT = DotName.createSimple(CacheResult.class);
+    private static final List<DotName> INVALIDATIONS = List.of(
+            DotName.createSimple(CacheInvalidate.class),
+            DotName.createSimple(CacheInvalidate.List.class),
+            DotName.createSimple(CacheInvalidateAll.class),
+            DotName.createSimple(CacheInvalidateAll.List.class));
 
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
@@ -58,28 +69,33 @@ class CacheProcessor {
 
     @BuildStep
     void announceMethods(
-            BuildProducer<AdditionalBeanBuildItem> beans, BuildProducer<AnnotationsTransformerBuildItem> transformers) {
-        if (isInUse()) {
-            beans.produce(new AdditionalBeanBuildItem(CachedMethod.class, CachedMethodInterceptor.class));
-            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
-                    .whenAnyMatch(CacheResult.class)
-                    .transform(method -> method.add(CachedMethod.class))));
-            beans.produce(new AdditionalBeanBuildItem(EvictingMethod.class, EvictingMethodInterceptor.class));
-            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
-                    .whenAnyMatch(
-                            CacheInvalidate.class,
-                            CacheInvalidate.List.class,
-                            CacheInvalidateAll.class,
-                            CacheInvalidateAll.List.class)
-                    .transform(method -> method.add(EvictingMethod.class))));
-        }
+            CacheBuildConfig config,
+            BuildProducer<AdditionalBeanBuildItem> beans,
+            BuildProducer<AnnotationsTransformerBuildItem> transformers) {
+        beans.produce(new AdditionalBeanBuildItem(CachedMethod.class, CachedMethodInterceptor.class));
+        transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                .whenAnyMatch(annotation -> annotation.name().equals(CACHE_RESULT) && usesRedtier(annotation, config))
+                .transform(method -> method.add(CachedMethod.class))));
+        // An application whose default type is redtier has the second invalidation for all its caches.
+        boolean isDefault = CacheRecorder.TYPE.equals(config.type());
+        beans.produce(new AdditionalBeanBuildItem(EvictingMethod.class, EvictingMethodInterceptor.class));
+        transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                .whenAnyMatch(annotation ->
+                        INVALIDATIONS.contains(annotation.name()) && (isDefault || usesRedtier(annotation, config)))
+                .transform(method -> method.add(EvictingMethod.class))));
     }
 
-    private static boolean isInUse() {
-        return ConfigProvider.getConfig()
-                .getOptionalValue("quarkus.cache.type", String.class)
-                .filter(CacheRecorder.TYPE::equals)
-                .isPresent();
+    /** Returns whether a cache annotation, or any in a container of repeated annotations, names a cache of Redtier. */
+    private static boolean usesRedtier(AnnotationInstance annotation, CacheBuildConfig config) {
+        AnnotationValue cache = annotation.value("cacheName");
+        return cache == null
+                ? Stream.of(annotation.value().asNestedArray()).anyMatch(nested -> usesRedtier(nested, config))
+                : CacheBackends.isRedtier(cache.asString(), config);
+    }
+
+    @BuildStep
+    AdditionalBeanBuildItem warnOfIgnoredPolicies() {
+        return new AdditionalBeanBuildItem(IgnoredPolicies.class);
     }
 
     @BuildStep
@@ -97,6 +113,7 @@ class CacheProcessor {
     @BuildStep
     void validateAnnotations(
             CombinedIndexBuildItem application,
+            CacheBuildConfig config,
             ValidationPhaseBuildItem phase,
             BuildProducer<ValidationErrorBuildItem> errors) {
         Stream.of(CacheTags.class, InvalidateTags.class, CacheTtl.class)
@@ -106,6 +123,7 @@ class CacheProcessor {
                     try {
                         checkTags(method);
                         checkTtl(method);
+                        IneffectiveAnnotations.reportIfOtherBackend(method, config);
                     } catch (IllegalArgumentException e) {
                         errors.produce(new ValidationErrorBuildItem(e));
                     }
