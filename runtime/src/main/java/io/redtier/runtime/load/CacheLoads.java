@@ -155,6 +155,8 @@ public final class CacheLoads {
                 events -> events.state(key).isLoading() ? null : events.start(Set.of(key), same -> null, slot, null));
         if (load == null) {
             slot.close();
+        } else {
+            load.markAsRefresh();
         }
         return load;
     }

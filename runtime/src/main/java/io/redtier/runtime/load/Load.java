@@ -34,6 +34,10 @@ public final class Load implements Turn {
         return keys;
     }
 
+    void markAsRefresh() {
+        context.markAsRefresh();
+    }
+
     long startedAt() {
         return startedAt;
     }

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The loads on whose behalf a thread runs, innermost first. Immutable.
+ * The loads on whose behalf a thread runs, innermost first. Thread-safe.
  */
 public final class LoadContext {
 
@@ -13,6 +13,7 @@ public final class LoadContext {
     private final LoadGate.Slot slot;
     private final Set<String> keys;
     private final LoadContext outer;
+    private volatile boolean refresh;
 
     /** Whether the load replaces a value that is still stored. */
     private final boolean replaces;
@@ -25,8 +26,17 @@ public final class LoadContext {
     }
 
     /** Returns null outside of loaders. */
-    static LoadContext current() {
+    public static LoadContext current() {
         return CURRENT.get();
+    }
+
+    /** Returns whether the innermost load refreshes a value that its caller has already got. */
+    public boolean isRefresh() {
+        return refresh;
+    }
+
+    void markAsRefresh() {
+        refresh = true;
     }
 
     /** Returns work that belongs to the current loader, in whichever thread it runs. */
