@@ -6,6 +6,7 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.quarkus.config.CacheSettings;
 import io.redtier.quarkus.config.PolicyProperties;
+import io.redtier.quarkus.context.SmallRyePropagation;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.objects.ObjectCacheSettings;
@@ -41,9 +42,11 @@ public class RedtierProducer {
             PolicyChanges changes,
             Instance<MeterRegistry> meters,
             Instance<Tracing> tracing,
+            SmallRyePropagation propagation,
             @ConfigProperty(name = "redtier.workers.shutdown-timeout") Optional<Duration> shutdownTimeout) {
         Redtier.Builder builder = settings.builder()
                 .onPolicyChange(changes::changed)
+                .contextPropagation(propagation)
                 .objectCaches(settingsOf(caches))
                 .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
         shutdownTimeout.ifPresent(builder::workerShutdownTimeout);

@@ -10,6 +10,7 @@ import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
 import io.redtier.quarkus.PolicyChanges;
 import io.redtier.quarkus.RedtierProducer;
 import io.redtier.quarkus.RedtierSettings;
+import io.redtier.quarkus.context.SmallRyePropagation;
 
 /** Gives every application its {@link io.redtier.runtime.Redtier}. */
 class RedtierProcessor {
@@ -24,7 +25,7 @@ class RedtierProcessor {
     AdditionalBeanBuildItem beans() {
         return AdditionalBeanBuildItem.builder()
                 .setUnremovable()
-                .addBeanClasses(RedtierProducer.class, RedtierSettings.class, PolicyChanges.class)
+                .addBeanClasses(RedtierProducer.class, RedtierSettings.class, PolicyChanges.class, SmallRyePropagation.class)
                 .build();
     }
 

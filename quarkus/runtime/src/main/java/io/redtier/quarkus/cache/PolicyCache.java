@@ -7,8 +7,10 @@ import io.quarkus.cache.DefaultCacheKey;
 import io.quarkus.cache.runtime.AbstractCache;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
+import io.redtier.quarkus.context.SmallRyePropagation;
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.CacheTtl;
+import io.redtier.runtime.ContextPropagation;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
@@ -36,6 +38,7 @@ final class PolicyCache extends AbstractCache {
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private final Map<Method, MethodCache> byMethod = new ConcurrentHashMap<>();
     private volatile ObjectCache untyped;
+    private volatile ContextPropagation propagation;
 
     /** The tags and the TTL are null if the method declares none. */
     private record MethodCache(ObjectCache objects, TagTemplates tags, TtlExpression ttl) {
@@ -54,6 +57,13 @@ final class PolicyCache extends AbstractCache {
     // Quarkus creates the caches before there is a Redtier.
     private static Redtier redtier() {
         return Arc.container().instance(Redtier.class).get();
+    }
+
+    private ContextPropagation propagation() {
+        if (propagation == null) {
+            propagation = Arc.container().instance(SmallRyePropagation.class).get();
+        }
+        return propagation;
     }
 
     private ObjectCache objects(Type type) {
@@ -131,7 +141,7 @@ final class PolicyCache extends AbstractCache {
         return Workers.returning(Uni.createFrom()
                 .completionStage(() -> objects.getAsync(
                         shared,
-                        CallerContext.capture(() -> method.apply(key)),
+                        CallerContext.capture(() -> method.apply(key), propagation()),
                         BlockingOperationControl.isBlockingAllowed()))
                 .map(value -> (V) value));
     }
