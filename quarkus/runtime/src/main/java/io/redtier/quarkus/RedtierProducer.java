@@ -1,5 +1,6 @@
 package io.redtier.quarkus;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.runtime.ShutdownEvent;
@@ -43,10 +44,12 @@ public class RedtierProducer {
             Instance<MeterRegistry> meters,
             Instance<Tracing> tracing,
             SmallRyePropagation propagation,
+            Instance<ObjectMapper> mapper,
             @ConfigProperty(name = "redtier.workers.shutdown-timeout") Optional<Duration> shutdownTimeout) {
         Redtier.Builder builder = settings.builder()
                 .onPolicyChange(changes::changed)
                 .contextPropagation(propagation)
+                .applicationMapper(() -> mapper.isResolvable() ? mapper.get() : null)
                 .objectCaches(settingsOf(caches))
                 .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
         shutdownTimeout.ifPresent(builder::workerShutdownTimeout);

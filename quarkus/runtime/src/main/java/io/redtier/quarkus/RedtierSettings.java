@@ -29,6 +29,7 @@ public class RedtierSettings {
     private final int maxConnections;
     private final Optional<String> instanceName;
     private final Optional<Boolean> sharedRoundTrips;
+    private final Optional<Boolean> writeWithApplicationMapper;
 
     /**
      * Reads them.
@@ -47,7 +48,9 @@ public class RedtierSettings {
             @ConfigProperty(name = "redtier.max-connections") Optional<Integer> maxConnections,
             @ConfigProperty(name = "quarkus.thread-pool.max-threads") Optional<Integer> threads,
             @ConfigProperty(name = "redtier.instance-name") Optional<String> instanceName,
-            @ConfigProperty(name = "redtier.shared-round-trips") Optional<Boolean> sharedRoundTrips) {
+            @ConfigProperty(name = "redtier.shared-round-trips") Optional<Boolean> sharedRoundTrips,
+            @ConfigProperty(name = "redtier.payloads.write-with-application-mapper")
+                    Optional<Boolean> writeWithApplicationMapper) {
         this.policyDirectory = policyDirectory.or(() -> policyVariable);
         this.bindingDirectory = bindingDirectory.or(() -> bindingVariable);
         this.commandTimeout = commandTimeout;
@@ -56,6 +59,7 @@ public class RedtierSettings {
                 () -> Math.min(threads.orElseGet(RedtierSettings::defaultThreads) + OWN_CONNECTIONS, MOST_CONNECTIONS));
         this.instanceName = instanceName;
         this.sharedRoundTrips = sharedRoundTrips;
+        this.writeWithApplicationMapper = writeWithApplicationMapper;
     }
 
     private static int defaultThreads() {
@@ -71,6 +75,7 @@ public class RedtierSettings {
         retryFor.ifPresent(builder::retryFor);
         instanceName.ifPresent(builder::instanceName);
         sharedRoundTrips.ifPresent(builder::sharedRoundTrips);
+        writeWithApplicationMapper.ifPresent(builder::writeWithApplicationMapper);
         return builder;
     }
 }
