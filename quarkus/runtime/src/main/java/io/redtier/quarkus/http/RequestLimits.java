@@ -6,6 +6,7 @@ import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.policy.UntrustedProxies;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,6 +27,7 @@ public class RequestLimits {
     private final RateLimiter limiter;
     private final boolean enabled;
     private final List<Network> proxies;
+    private final UntrustedProxies untrusted;
 
     /**
      * Decides with the limits of this process.
@@ -38,6 +40,7 @@ public class RequestLimits {
             @ConfigProperty(name = "redtier.filter.enabled", defaultValue = "true") boolean enabled,
             @ConfigProperty(name = "redtier.filter.trusted-proxies") Optional<List<String>> proxies) {
         this.limiter = redtier.limiter().withPermits();
+        this.untrusted = redtier.untrustedProxies();
         this.enabled = enabled;
         this.proxies = proxies.orElse(List.of()).stream().map(Network::parse).toList();
     }
@@ -101,7 +104,7 @@ public class RequestLimits {
                 Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
         return RequestAttributes.builder()
                 .rawPath(connection.path())
-                .clientIp(Network.client(peer, forwarded, proxies).getHostAddress())
+                .clientIp(untrusted.clientOf(peer, forwarded, proxies).getHostAddress())
                 .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)));
     }
 
