@@ -5,7 +5,6 @@ import io.quarkus.arc.InjectableContext.ContextState;
 import io.quarkus.arc.ManagedContext;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.runtime.ContextPropagation;
-import io.smallrye.context.CleanAutoCloseable;
 import io.smallrye.context.SmallRyeThreadContext;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -89,11 +88,6 @@ public class SmallRyePropagation implements ContextPropagation {
 
     /** Mutiny would otherwise adopt this class's selection of contexts, and lose a transaction that the task begins. */
     private static void runWithDefaultPropagation(Runnable task) {
-        CleanAutoCloseable selection = SmallRyeThreadContext.withThreadContext(null);
-        try {
-            task.run();
-        } finally {
-            selection.close();
-        }
+        SmallRyeThreadContext.withThreadContext(null, task);
     }
 }
