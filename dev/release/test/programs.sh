@@ -19,7 +19,7 @@ check_spring() {
   tutorial_block '@SpringBootApplication' >src/main/java/shop/Shop.java
   tutorial_block 'redtier.redis.address=' >src/main/resources/application.properties
   # With the network, for Spring Boot itself.
-  did "built" "${AS_USER[@]}" ./mvnw -B -ntp -q package spring-boot:repackage
+  did "built" "${AS_USER[@]}" ./mvnw -B -ntp -q package
 
   step "The app gets a cache hit"
   offline redis-server --bind 127.0.0.1 --save '' >redis.log 2>&1 9>&- &

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.testredis.Programs;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,10 +21,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 /** docs/add-redtier.md does what it says: its files are pasted into an empty folder, and its commands are run. */
-@Timeout(300)
+@Timeout(600)
 class AddRedtierPageIT {
+
+    private static final String ORDERS = "Add a lock and a queue";
+    private static final Path JAVA_25 = Path.of(System.getenv().getOrDefault("REDTIER_STATE", "../../.redtier"), "tools/java-25/bin/java").toAbsolutePath();
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -47,10 +54,78 @@ class AddRedtierPageIT {
 
     @Test
     @Slow
+    void firstStepInstallsOnlyTheLibraries(@TempDir Path installed) throws Exception {
+        Process copy = new ProcessBuilder("bash", "-o", "pipefail", "-c",
+                        "tar -cC ../.. --exclude={target,.git,.redtier,node_modules} . | tar -xC \"$0\"", folder.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        assertThat(copy.waitFor()).as("status of copying the sources").isZero();
+
+        new PageApp(folder, installed, null, page.installArguments()).runToItsEnd();
+
+        // Maven also builds the dependency of the tests that it skips.
+        assertThat(installed.resolve("io/redtier").toFile().list())
+                .containsExactlyInAnyOrder("redtier-parent", "redtier-testredis", "redtier-runtime", "redtier-spring-boot-starter",
+                        "redtier-testkit", "redtier-quarkus", "redtier-quarkus-deployment");
+        assertThat(folder.resolve("runtime/target/test-classes/io")).doesNotExist();
+    }
+
+    @Test
+    @Slow
     void plainJava() throws Exception {
-        assertThat(app("Plain Java").runToItsEnd())
-                .containsSubsequence(
-                        "lamp 42 LOADED, allowed: true", "lamp 42 HIT, allowed: true", "lamp 42 HIT, allowed: false");
+        cachesAndLimits(app("Plain Java").runToItsEnd());
+    }
+
+    @Test
+    @Slow
+    void packagedPlainJava() throws Exception {
+        PageApp shop = app("Plain Java");
+        page.extend(shop, ORDERS, "Orders in plain Java");
+        String call = "Orders.pay(redtier, \"7\");";
+        assertThat(page.text()).contains(call);
+        shop.replace("src/main/java/Shop.java", "for (", call + " for (");
+
+        onEachJava(page.packaged(shop, "Plain Java"), jar -> {
+            String lock = "catalog:lock:payment:{7}";
+            try (Jedis redis = REDIS.server().connect()) {
+                redis.set(lock, "another owner");
+                assertThat(jar.runToItsEnd(1)).contains("LockNotAcquiredException");
+                redis.del(lock);
+
+                String output = jar.runToItsEnd();
+                cachesAndLimits(output);
+                assertThat(output).containsOnlyOnce("Thank you for order 7.");
+                assertThat(redis.exists(lock)).as("the lock is still held").isFalse();
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Spring Boot", "Quarkus"})
+    @Slow
+    void packagedWebApp(String section) throws Exception {
+        PageApp shop = app(section);
+        page.extend(shop, ORDERS, "Orders in " + section);
+
+        onEachJava(page.packaged(shop, section), jar -> {
+            String lock = "app:lock:payment:{7}";
+            try (PageApp.Running running = jar.start(); Jedis redis = REDIS.server().connect()) {
+                servesAndLimits(running);
+
+                redis.set(lock, "another owner");
+                assertThat(running.send("POST", "/orders/7").statusCode()).isEqualTo(409);
+                assertThat(running.send("POST", "/orders/8").body()).isEqualTo("paid 8");
+                redis.del(lock);
+                assertThat(running.send("POST", "/orders/7").body()).isEqualTo("paid 7");
+                assertThat(redis.exists(lock)).as("the lock is still held").isFalse();
+
+                await().atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThat(jar.output())
+                                .as("output on %s", jar.java())
+                                .containsOnlyOnce("Thank you for order 7.")
+                                .containsOnlyOnce("Thank you for order 8."));
+            }
+        });
     }
 
     @ParameterizedTest
@@ -80,7 +155,7 @@ class AddRedtierPageIT {
                 """.formatted(LocalRepository.VERSION));
         Files.writeString(
                 Files.createDirectories(folder.resolve("src/main/resources")).resolve("application.properties"),
-                "quarkus.redtier.devservices.manifests=k8s");
+                "quarkus.cache.type=redtier\nquarkus.redtier.devservices.manifests=k8s");
         Files.copy(
                 Path.of("../../crds/examples/shop.yaml"),
                 Files.createDirectory(folder.resolve("k8s")).resolve("shop.yaml"));
@@ -98,20 +173,55 @@ class AddRedtierPageIT {
         }
     }
 
+    /** Checks a jar on the Java of the build, which is 17 by default, and on Java 25. */
+    private static void onEachJava(PageApp jar, ThrowingConsumer<PageApp> check) {
+        Path own = Path.of(System.getProperty("java.home"), "bin", "java");
+        for (Path java : Runtime.version().feature() == 25 ? List.of(own) : List.of(own, JAVA_25)) {
+            Programs.assumeInstalled(Files.isExecutable(java), "no Java 25; ./redtier test fetches it with micromamba");
+            try (Jedis redis = REDIS.server().connect()) {
+                redis.flushAll();
+            }
+            assertThat(jar.on(java)).as("on %s", java).satisfies(check);
+        }
+    }
+
+    private static void cachesAndLimits(String output) {
+        assertThat(output)
+                .containsSubsequence(
+                        "lamp 42 LOADED, allowed: true", "lamp 42 HIT, allowed: true", "lamp 42 HIT, allowed: false")
+                .doesNotContain("No SLF4J providers");
+        redisHasValueAndCounter("lamp 42");
+    }
+
+    private static void redisHasValueAndCounter(String product) {
+        try (Jedis redis = REDIS.server().connect()) {
+            assertThat(redis.keys("*:products:{42}")).singleElement().satisfies(key -> {
+                assertThat(redis.get(key)).contains(product);
+                assertThat(redis.ttl(key)).as("the policy's TTL, with jitter").isBetween(2700L, 4500L);
+            });
+            assertThat(redis.keys("*per-user*")).isNotEmpty();
+        }
+    }
+
     private static void servesAndLimits(PageApp shop) throws Exception {
         try (PageApp.Running running = shop.start()) {
-            String product = running.get("/products/42").body();
-            assertThat(product).startsWith("lamp 42, read at ");
-            assertThat(running.get("/products/42").body()).isEqualTo(product);
-
-            assertThat(running.get("/reports/bob").body()).isEqualTo("report of bob");
-            assertThat(running.get("/reports/bob").statusCode()).isEqualTo(200);
-            HttpResponse<String> third = running.get("/reports/bob");
-            assertThat(third.statusCode()).isEqualTo(429);
-            assertThat(third.headers().firstValue("Retry-After")).isPresent();
-            assertThat(third.headers().firstValue("Content-Type"))
-                    .hasValueSatisfying(type -> assertThat(type).startsWith("application/problem+json"));
-            assertThat(running.get("/reports/ann").statusCode()).isEqualTo(200);
+            servesAndLimits(running);
         }
+    }
+
+    private static void servesAndLimits(PageApp.Running running) throws Exception {
+        String product = running.get("/products/42").body();
+        assertThat(product).startsWith("lamp 42, read at ");
+        assertThat(running.get("/products/42").body()).isEqualTo(product);
+
+        assertThat(running.get("/reports/bob").body()).isEqualTo("report of bob");
+        assertThat(running.get("/reports/bob").statusCode()).isEqualTo(200);
+        HttpResponse<String> third = running.get("/reports/bob");
+        assertThat(third.statusCode()).isEqualTo(429);
+        assertThat(third.headers().firstValue("Retry-After")).isPresent();
+        assertThat(third.headers().firstValue("Content-Type"))
+                .hasValueSatisfying(type -> assertThat(type).startsWith("application/problem+json"));
+        assertThat(running.get("/reports/ann").statusCode()).isEqualTo(200);
+        redisHasValueAndCounter(product);
     }
 }

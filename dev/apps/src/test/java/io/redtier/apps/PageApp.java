@@ -15,15 +15,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * An application in a folder of its own, run by Maven as a page says.
+ * An application in a folder of its own, run by Maven or from its jar as a page says.
  *
  * @param repository what is not released
  * @param policies   REDTIER_POLICY_DIR; null: not set
- * @param arguments  of Maven
+ * @param arguments  of Maven or Java
+ * @param java       the program that runs the jar, or null to run Maven
  */
-record PageApp(Path folder, Path repository, String policies, String arguments) {
+record PageApp(Path folder, Path repository, String policies, String arguments, Path java) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
+    /** These JVMs run for seconds, too short for the optimizing compiler to pay off. */
+    private static final String JVM_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+    PageApp(Path folder, Path repository, String policies, String arguments) {
+        this(folder, repository, policies, arguments, null);
+    }
+
+    /** Returns this packaged app on another Java. */
+    PageApp on(Path otherJava) {
+        return new PageApp(folder, repository, policies, arguments, otherJava);
+    }
+
+    /** Returns what the latest run has printed so far. */
+    String output() {
+        return text(folder.resolve("output.txt"));
+    }
 
     void replace(String file, String text, String by) throws IOException {
         String before = Files.readString(folder.resolve(file));
@@ -33,11 +50,15 @@ record PageApp(Path folder, Path repository, String policies, String arguments) 
 
     /** {@return what it prints} */
     String runToItsEnd() throws Exception {
+        return runToItsEnd(0);
+    }
+
+    String runToItsEnd(int expectedStatus) throws Exception {
         Path output = folder.resolve("output.txt");
         Process process = builder(0, output).start();
         try {
             int status = process.waitFor();
-            assertThat(status).as(Files.readString(output)).isZero();
+            assertThat(status).as(Files.readString(output)).isEqualTo(expectedStatus);
             return Files.readString(output);
         } finally {
             end(process);
@@ -72,20 +93,28 @@ record PageApp(Path folder, Path repository, String policies, String arguments) 
         }
     }
 
-    private ProcessBuilder builder(int port, Path output) throws IOException {
+    private String program() throws IOException {
+        if (java != null) {
+            // With the default timeout, a busy machine can make a call bypass Redis.
+            return java + " " + JVM_OPTIONS + " -Dredtier.command-timeout=5s";
+        }
         String usual = System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
-        String line = "exec " + Path.of("..", "..", "mvnw").toRealPath() + " -B -ntp -Dmaven.repo.local=" + repository
-                + " -Dmaven.repo.local.tail=" + usual + " " + arguments;
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line)
+        return Path.of("..", "..", "mvnw").toRealPath() + " -B -ntp -Dmaven.repo.local=" + repository
+                + " -Dmaven.repo.local.tail=" + usual;
+    }
+
+    private ProcessBuilder builder(int port, Path output) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "exec " + program() + " " + arguments)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("SERVER_PORT", Integer.toString(port));
         builder.environment().put("QUARKUS_HTTP_PORT", Integer.toString(port));
+        builder.environment().put("SERVER_ADDRESS", "127.0.0.1");
+        builder.environment().put("QUARKUS_HTTP_HOST", "127.0.0.1");
         // Else it asks who runs it, and waits for an answer.
         builder.environment().put("QUARKUS_ANALYTICS_DISABLED", "true");
-        // Maven runs for seconds here, too short for the optimizing compiler to pay off.
-        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        builder.environment().put("MAVEN_OPTS", JVM_OPTIONS);
         if (policies != null) {
             builder.environment().put("REDTIER_POLICY_DIR", policies);
         }
@@ -94,7 +123,7 @@ record PageApp(Path folder, Path repository, String policies, String arguments) 
 
     private static void end(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
     }
 
     /** One that serves HTTP; to be closed. */
@@ -110,8 +139,13 @@ record PageApp(Path folder, Path repository, String policies, String arguments) 
         }
 
         HttpResponse<String> get(String path) throws IOException, InterruptedException {
+            return send("GET", path);
+        }
+
+        HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
             return HTTP.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                            .method(method, HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         }
