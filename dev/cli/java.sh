@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Provides the Java version of the default base image, for the image tests and the benchmarks.
+# Provides the Java version of the default base image, for the image tests, the tutorial's test and the benchmarks.
 # Sourced; expects ROOT, TOOLS, tools.sh, build.sh and containers.sh.
 
 IMAGE_JAVA_VERSION=25
@@ -10,7 +10,7 @@ ensure_image_java() {
   local prefix=$TOOLS/.all-java status=0
   [ ! -x "$IMAGE_JAVA/bin/java" ] || return 0
   if ! command -v micromamba >/dev/null; then
-    say "Java $IMAGE_JAVA_VERSION is not available: it comes from conda-forge, and micromamba is not on PATH; the AOT cache is skipped."
+    say "Java $IMAGE_JAVA_VERSION is not available: it comes from conda-forge, and micromamba is not on PATH; the AOT cache and the tests on that version are skipped."
     return 1
   fi
   say "Fetching OpenJDK $IMAGE_JAVA_VERSION (conda-forge)"
@@ -20,7 +20,7 @@ ensure_image_java() {
     rm -rf "$prefix"/lib/jvm/{jmods,include,man,lib/src.zip}
     mv "$prefix/lib/jvm" "$IMAGE_JAVA"
   else
-    say "Java $IMAGE_JAVA_VERSION is not available: micromamba could not install it; the AOT cache is skipped."
+    say "Java $IMAGE_JAVA_VERSION is not available: micromamba could not install it; the AOT cache and the tests on that version are skipped."
     status=1
   fi
   rm -rf "$prefix"
