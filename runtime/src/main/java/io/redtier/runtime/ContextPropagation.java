@@ -42,6 +42,14 @@ public interface ContextPropagation {
     }
 
     /**
+     * Captures the context for a refresh, which is skipped if this fails. Override this method if the other methods tolerate
+     * an incomplete context. The default calls {@link #captureForBackground}.
+     */
+    default Executor captureForRefresh() {
+        return captureForBackground();
+    }
+
+    /**
      * Runs a job handler, a write-behind writer or a listener on the current thread, and then undoes its changes to the
      * context. The default only runs the task. The library itself resets the MDC and the context class loader.
      */

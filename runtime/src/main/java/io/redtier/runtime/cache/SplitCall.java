@@ -49,7 +49,7 @@ public final class SplitCall {
 
     /** Starts the early refresh of a hit; null if none is due, or another caller runs it. */
     public SplitLoad tryRefresh() {
-        long left = stored == null || stored.value().isAbsence() ? -1 : refresher.begin(snapshot, key, stored.metadata());
+        long left = stored == null || stored.value().isAbsence() || holdsOnlyCopy() ? -1 : refresher.begin(snapshot, key, stored.metadata());
         if (left < 0) {
             return null;
         }
@@ -69,6 +69,11 @@ public final class SplitCall {
             refresher.end(key);
         }
         return refresh;
+    }
+
+    /** Returns whether the method may be unable to load a stored value again. */
+    public boolean holdsOnlyCopy() {
+        return snapshot.policy().holdsOnlyCopy();
     }
 
     /** Returns whether the policy lets only one caller load after this miss. Otherwise, use a {@link SharedLoad}. */

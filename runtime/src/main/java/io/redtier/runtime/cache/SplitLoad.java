@@ -5,7 +5,7 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.load.Load;
 
 /**
- * The load of a {@link SplitCall}, which its caller ends with either {@link #store} or {@link #fail}. The waiting callers get
+ * The load of a {@link SplitCall}, which its caller ends with {@link #store}, {@link #abandon} or {@link #fail}. The waiting callers get
  * only an entry that is passed to {@link #store}. Without one, they run their own loads in parallel. Not thread-safe.
  */
 public final class SplitLoad {
@@ -69,6 +69,24 @@ public final class SplitLoad {
             return false;
         }
         return joined.store(entry);
+    }
+
+    /** Ends the load without a result to store. Removes a stale value, unless it may be the only copy. */
+    public void abandon() {
+        if (joined != null || (refresher == null && !snapshot.policy().holdsOnlyCopy())) {
+            store(null);
+            return;
+        }
+        stopRenewal();
+        load.freeSlot();
+        try {
+            if (miss.granted()) {
+                countLoad();
+                miss.lease().release();
+            }
+        } finally {
+            miss.share(load, null, false);
+        }
     }
 
     /** Ends the load after the method has failed. */

@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,25 +97,25 @@ public final class AppContext {
 
     /** Captures the context of the calling thread for a load that the caller waits for. */
     public CapturedContext captureForCall() {
-        return capture(false, false);
+        return capture(ContextPropagation::capture, false);
     }
 
     public CapturedContext captureForWarmUp() {
-        return capture(true, false);
+        return capture(ContextPropagation::captureForBackground, false);
     }
 
     /** Captures a context whose tasks fail instead of running without it, because a refresh is optional. */
     public CapturedContext captureForRefresh() {
-        return capture(true, true);
+        return capture(ContextPropagation::captureForRefresh, true);
     }
 
-    private CapturedContext capture(boolean background, boolean required) {
+    private CapturedContext capture(Function<ContextPropagation, Executor> capture, boolean required) {
         if (propagation == null) {
             return CapturedContext.NONE;
         }
         Executor scope;
         try {
-            scope = background ? propagation.captureForBackground() : propagation.capture();
+            scope = capture.apply(propagation);
         } catch (RuntimeException | LinkageError e) {
             // The failure matters only if a load follows.
             scope = task -> {

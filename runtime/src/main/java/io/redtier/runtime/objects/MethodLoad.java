@@ -27,6 +27,10 @@ final class MethodLoad {
 
     /** @param withoutCache calls the method without storing its result */
     Lookup<Object> get(Callable<Object> method, Supplier<Object> withoutCache) {
+        if (entries.redis().isReplacing(key.text())) {
+            // The enclosing call has the lease, which an invalidation would delete.
+            return bypass(withoutCache.get());
+        }
         Lookup<Object> found = attempt(method);
         if (found == null) {
             entries.redis().blocking().invalidate(key.text());
@@ -46,6 +50,9 @@ final class MethodLoad {
     /** @param mayBlock whether the calling thread may wait for Redis, so that the method can start in it */
     CompletionStage<Lookup<Object>> getAsync(Supplier<CompletionStage<Object>> method, boolean mayBlock) {
         Caller caller = Caller.now();
+        if (entries.redis().isReplacing(key.text())) {
+            return entries.redis().gatedCalls().callAsync(caller, method).thenApply(MethodLoad::bypass);
+        }
         CompletionStage<Lookup<Object>> first = attemptAsync(method, mayBlock);
         // If the first attempt had to wait, another thread continues here.
         boolean stillInCaller = mayBlock && first.toCompletableFuture().isDone();

@@ -1,5 +1,6 @@
 package io.redtier.runtime.objects;
 
+import io.redtier.runtime.document.CacheEntry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class PolicyPresence {
     private final AtomicLong changes = new AtomicLong();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile boolean holdsOnlyCopy;
 
     PolicyPresence() {}
 
@@ -25,7 +27,17 @@ public final class PolicyPresence {
         listeners.add(listener);
     }
 
-    void update(boolean declared) {
+    /** Returns whether the latest policy, even if it has gone, says that the values may be the only copy. */
+    public boolean holdsOnlyCopy() {
+        return holdsOnlyCopy;
+    }
+
+    /** Records the cache's policy, or for null that it has none. */
+    void update(CacheEntry policy) {
+        boolean declared = policy != null;
+        if (declared) {
+            holdsOnlyCopy = policy.holdsOnlyCopy();
+        }
         if (declared != isDeclared()) {
             changes.incrementAndGet();
             listeners.forEach(Runnable::run);

@@ -52,7 +52,7 @@ public final class PolicyTransitions {
         });
         // A pending purge hides all values, so it precedes the first read.
         outdated.forEach(this::purge);
-        presences.forEach((name, presence) -> presence.update(document.caches().containsKey(name)));
+        presences.forEach((name, presence) -> presence.update(document.caches().get(name)));
         activation.run();
         // A purge that was sent before the activation found no policy, and was dropped.
         outdated.forEach(this::purge);

@@ -29,6 +29,7 @@ record ProtectedRead(Entries entries, PendingChanges changes, CacheKey key, Spli
                     ? Read.of(hit)
                     : running(
                             refresh,
+                            hit,
                             failure -> failure instanceof Exception && !Load.isInterruption(failure) ? hit : null);
         }
         if (entries.redis().isReplacing(key.text())) {
@@ -36,7 +37,7 @@ record ProtectedRead(Entries entries, PendingChanges changes, CacheKey key, Spli
             return Read.of(null);
         }
         Read read = call.isExclusive() && found == null ? await(call) : null;
-        if (read == null && call.isExclusive()) {
+        if (read == null && call.isExclusive() && !call.holdsOnlyCopy()) {
             // The entry has another type or key, and Redis grants no lease while it exists.
             entries.redis().blocking().invalidate(key.text());
             read = await(call);
@@ -51,11 +52,11 @@ record ProtectedRead(Entries entries, PendingChanges changes, CacheKey key, Spli
                     Lookup<Object> hit = entries.serve(key, found);
                     return hit == null ? null : Read.of(hit);
                 },
-                load -> running(load, failure -> entries.serve(key, load.staleAfter(failure))));
+                load -> running(load, null, failure -> entries.serve(key, load.staleAfter(failure))));
     }
 
     /** @param substitute gives the value that the caller gets instead of the method's failure, or null */
-    private Read running(SplitLoad load, Function<Throwable, Lookup<Object>> substitute) {
+    private Read running(SplitLoad load, Lookup<Object> refreshed, Function<Throwable, Lookup<Object>> substitute) {
         Function<Object, Runnable> storing = value -> {
             LabeledEntry entry = orFail(load, () -> entries.encode(key, value));
             return () -> load.store(entry);
@@ -66,10 +67,10 @@ record ProtectedRead(Entries entries, PendingChanges changes, CacheKey key, Spli
             storing.apply(pending.value()).run();
             return Read.of(pending);
         }
-        return new Read(null, storing, () -> load.store(null), load.load(), failure -> {
+        return new Read(null, storing, load::abandon, load.load(), failure -> {
             load.fail(failure);
             return substitute.apply(failure);
-        });
+        }, refreshed);
     }
 
     private static <R> R orFail(SplitLoad load, Supplier<R> step) {

@@ -14,12 +14,13 @@ import java.util.function.Supplier;
  * @param abandoned releases what the miss holds
  * @param load      the method's slot under the {@code loadLimit}; null if it needs none
  * @param failing   implements {@link #fail}; null if a failure only abandons the miss
+ * @param refreshed the unexpired value if the miss is an early refresh; otherwise null
  */
-public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load, Function<Throwable, Lookup<Object>> failing) {
+public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load, Function<Throwable, Lookup<Object>> failing, Lookup<Object> refreshed) {
     static final Runnable NOTHING = () -> {};
 
     Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load) {
-        this(hit, storing, abandoned, load, null);
+        this(hit, storing, abandoned, load, null, null);
     }
 
     /** Returns a hit, or for null a miss whose result is not stored. */

@@ -102,7 +102,8 @@ final class TracedObjectCache extends ObjectCache {
                 failure -> {
                     end.run();
                     return read.fail(failure);
-                });
+                },
+                read.refreshed());
     }
 
     @Override

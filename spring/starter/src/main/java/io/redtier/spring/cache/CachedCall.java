@@ -106,6 +106,12 @@ final class CachedCall extends PolicyCache {
         return read == null ? null : wrapped(read.fail(failure));
     }
 
+    /** Returns the unexpired value of an early refresh whose result has not been put; otherwise null. */
+    ValueWrapper unreplaced() {
+        Read read = miss.get();
+        return read == null ? null : wrapped(read.refreshed());
+    }
+
     /** Ends a miss whose result was not put: the method has failed, {@code unless} applies, or another cache had a hit. */
     void end() {
         ended = true;

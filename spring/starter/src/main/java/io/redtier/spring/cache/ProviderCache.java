@@ -158,12 +158,13 @@ final class ProviderCache {
         if (cache == null) {
             // The provider may still be starting, or get the cache later.
             schedule(RETRY);
-        } else if (ProviderPurge.tryPurge(cache)) {
+        } else if (!presence.holdsOnlyCopy() && ProviderPurge.tryPurge(cache)) {
             purgedVersion = version;
         } else {
             LOG.warn(
                     "cache \"{}\" no longer uses its {}, which may hold evicted values. Clearing it could delete other"
-                            + " data. Before the application starts without a policy for this cache, delete these values",
+                            + " data, or the only copy of a value. Before the application starts without a policy for"
+                            + " this cache, delete the outdated values",
                     name,
                     cache.getClass().getSimpleName());
         }

@@ -139,8 +139,9 @@ final class RedtierCacheInterceptor extends CacheInterceptor {
             CALL.set(outer);
         }
         if (call.isProtected()) {
+            Cache.ValueWrapper kept = reads.get(0).unreplaced();
             end(reads);
-            return result;
+            return kept == null ? result : asResult(kept.get(), method);
         }
         if (call.evictions != null) {
             result = call.evictions.attachTo(result, method, target);
