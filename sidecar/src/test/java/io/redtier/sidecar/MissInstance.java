@@ -114,6 +114,7 @@ final class MissInstance implements AutoCloseable {
                         .getAsync(key, () -> query.get().thenApply(Object.class::cast), call.id() % 2 == 0)
                         .toCompletableFuture()
                         .join();
+            case PROTECTED_METHOD -> unlessPrivate(methods(name).readProtected(key), blocking);
             case METHOD_WITHOUT_SYNC ->
                 withoutSync(
                         call.id() % 2 == 0
@@ -145,6 +146,22 @@ final class MissInstance implements AutoCloseable {
         return read.hit() != null
                 ? (String) read.hit().value()
                 : load(() -> read.call(query), value -> read.prepareStore(value).run(), failure -> read.abandon());
+    }
+
+    /** Does what Spring does for a method whose {@code unless} rejects private values. */
+    private static String unlessPrivate(Read read, Supplier<String> query) {
+        return read.hit() != null
+                ? (String) read.hit().value()
+                : load(
+                        () -> read.call(query),
+                        value -> {
+                            if (ttl(value).isZero()) {
+                                read.abandon();
+                            } else {
+                                read.prepareStore(value).run();
+                            }
+                        },
+                        failure -> read.fail(new MissOrigin.Failure(failure)));
     }
 
     private String localApi(String path, Supplier<String> query) {

@@ -20,12 +20,13 @@ final class MissOrigin {
             return kind == Kind.FAILING || kind == Kind.FAILING_PRIVATELY;
         }
 
-        /** Whether the answer is for one caller. A loader can say so only of a value, by a TTL of zero. */
+        /** Whether the answer is for one caller. A loader can say so only of a value, by a TTL of zero or by {@code unless}. */
         boolean isPersonal(Call call) {
             return switch (kind) {
                 case PRIVATE -> true;
-                case FAILING_PRIVATELY -> call.isHttp();
-                case UNMARKED, FAILING -> call.route() == Route.USER;
+                case FAILING_PRIVATELY -> call.isHttp() || call.route() == Route.PROTECTED_METHOD;
+                case FAILING -> call.route() == Route.USER || call.route() == Route.PROTECTED_METHOD;
+                case UNMARKED -> call.route() == Route.USER;
                 default -> false;
             };
         }

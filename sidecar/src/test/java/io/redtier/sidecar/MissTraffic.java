@@ -27,6 +27,7 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
         LOCAL_API,
         METHOD,
         ASYNC_METHOD,
+        PROTECTED_METHOD,
         METHOD_WITHOUT_SYNC,
         ANONYMOUS,
         USER
@@ -50,7 +51,7 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
                             Route.LOCAL_API,
                             Route.LOCAL_API,
                             Route.LOCAL_API);
-                case METHODS -> List.of(Route.METHOD, Route.ASYNC_METHOD, Route.METHOD_WITHOUT_SYNC);
+                case METHODS -> List.of(Route.METHOD, Route.ASYNC_METHOD, Route.PROTECTED_METHOD, Route.METHOD_WITHOUT_SYNC);
                 case RESPONSES -> List.of(Route.ANONYMOUS, Route.USER);
             };
         }
@@ -59,7 +60,7 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
         List<Route> groups(Random random) {
             return switch (this) {
                 case VALUES -> List.of(routes().get(random.nextInt(4)), Route.LOCAL_API);
-                case METHODS -> List.of(routes().get(random.nextInt(2)));
+                case METHODS -> List.of(routes().get(random.nextInt(3)));
                 case RESPONSES -> routes();
             };
         }
