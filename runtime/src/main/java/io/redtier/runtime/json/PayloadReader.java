@@ -57,7 +57,13 @@ final class PayloadReader {
                 if (Arrays.equals(again, stored)) {
                     return value;
                 }
-                int skipped = JsonTrees.skipped(tree(stored), tree(again)).size();
+                // The order of properties can differ between processes.
+                JsonNode storedTree = tree(stored);
+                JsonNode againTree = tree(again);
+                if (storedTree.equals(againTree)) {
+                    return value;
+                }
+                int skipped = JsonTrees.skipped(storedTree, againTree).size();
                 if (skipped < fewestSkipped) {
                     fewestSkipped = skipped;
                     best = value;
@@ -78,7 +84,7 @@ final class PayloadReader {
     private byte[] rewritten(Object value, byte[] stored) {
         try {
             byte[] again = library.write(value, false);
-            return Arrays.equals(again, stored) || Arrays.equals(library.write(value, true), stored) ? stored : again;
+            return Arrays.equals(again, stored) || tree(library.write(value, true)).equals(tree(stored)) ? stored : again;
         } catch (IOException | RuntimeException onlyReadable) {
             return stored;
         }

@@ -65,6 +65,16 @@ class KotlinPayloadsTest {
     }
 
     @Test
+    void anOmittedNullStaysNullInAnyNotation() throws Exception {
+        assertThat(read("Sparse", "{ \"id\": \"A\" }")).hasToString("Sparse(id=A, tray=null)");
+    }
+
+    @Test
+    void aMissingValueClassWithoutADefaultIsUnreadable() {
+        assertThatThrownBy(() -> read("Charge", "{}")).isInstanceOf(IOException.class);
+    }
+
+    @Test
     void doesNotDropUnknownPropertiesOrFractions() {
         assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"color\":true}")).hasMessageContaining("Print.color");
         assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"copies\":1.5}")).hasMessageContaining("Print.copies");
