@@ -11,22 +11,33 @@ import io.redtier.runtime.testing.OneRedis;
 import io.redtier.spring.ProviderApp.Connection;
 import io.redtier.testredis.RedisServers;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.data.redis.cache.RedisCacheConfiguration;
+import org.springframework.data.redis.cache.RedisCacheManager.RedisCacheManagerBuilder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
+import org.springframework.util.ClassUtils;
 import redis.clients.jedis.Jedis;
 
 /** Caches without a policy stay with the provider that the application has configured. */
@@ -125,6 +136,46 @@ class CacheProvidersIT {
         }
         assertThat(app.context().getBeansOfType(CacheManager.class)).containsOnlyKeys("redtierCacheManager");
         assertThat(app.warnings()).doesNotContain("products");
+    }
+
+    @Test
+    void aRedisBuilderCustomizerConfiguresTheProvider() {
+        try (ProviderApp app = startCustomized(
+                        ResolvableType.forClass(ofSpringBoot("RedisCacheManagerBuilderCustomizer")),
+                        builder -> ((RedisCacheManagerBuilder) builder).cacheDefaults(new RedisBean().defaults()),
+                        Connection.class);
+                Jedis redis = REDIS.server().connect()) {
+            app.read("1", "row");
+            assertThat(redis.ttl("products::1")).isPositive();
+        }
+    }
+
+    @Test
+    void aManagerCustomizerConfiguresTheProvider() {
+        var custom = Caffeine.newBuilder().build();
+        try (ProviderApp app = startCustomized(
+                ResolvableType.forClassWithGenerics(ofSpringBoot("CacheManagerCustomizer"), CaffeineCacheManager.class),
+                manager -> ((CaffeineCacheManager) manager).registerCustomCache("products", custom))) {
+            app.read("1", "row");
+            assertThat(custom.getIfPresent("1")).isEqualTo("row");
+        }
+    }
+
+    private static Class<?> ofSpringBoot(String name) {
+        String place = SpringBootVersion.getVersion().startsWith("3.") ? "autoconfigure.cache." : "cache.autoconfigure.";
+        return ClassUtils.resolveClassName("org.springframework.boot." + place + name, null);
+    }
+
+    /** Uses a proxy, because the customizers have different packages in Spring Boot 3 and 4. */
+    private static ProviderApp startCustomized(ResolvableType type, Consumer<Object> customize, Class<?>... beans) {
+        RootBeanDefinition bean = new RootBeanDefinition();
+        bean.setTargetType(type);
+        bean.setInstanceSupplier(() -> ProxyFactory.getProxy(type.toClass(), (MethodInterceptor) call -> {
+            Arrays.stream(call.getArguments()).forEach(customize);
+            return null;
+        }));
+        return ProviderApp.start(ProviderApp.builder(REDIS.server(), beans)
+                .initializers((GenericApplicationContext context) -> context.registerBeanDefinition("customizer", bean)));
     }
 
     @Test
