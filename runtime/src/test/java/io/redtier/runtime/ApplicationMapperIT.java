@@ -2,6 +2,7 @@ package io.redtier.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
@@ -32,7 +33,9 @@ class ApplicationMapperIT {
 
     private static Redtier.Builder builder() {
         return Instances.patient()
-                .applicationMapper(() -> JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build())
+                .applicationMapper(() -> JsonMapper.builder()
+                        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                        .build())
                 .declaredPolicies(Map.of(
                         "redtier.redis.address", REDIS.server().address(),
                         "redtier.queues.jobs.workers", "1",
@@ -52,11 +55,19 @@ class ApplicationMapperIT {
         Instances.awaitConnected(reader);
         for (String cache : List.of("values", "changes")) {
             writer.cache(cache, Order.class).put(key, ORDER);
-            assertThat(reader.cache(cache, Order.class).get(key, missing -> null).value()).isEqualTo(ORDER);
+            assertThat(reader.cache(cache, Order.class)
+                            .get(key, missing -> null)
+                            .value())
+                    .isEqualTo(ORDER);
         }
         String id = writer.queue("jobs", Order.class).add(ORDER).id();
-        assertThat(reader.queue("jobs", Order.class).job(id).orElseThrow().payload()).isEqualTo(ORDER);
-        return reader.queue("jobs", RawJson.class).job(id).orElseThrow().payload().toString();
+        assertThat(reader.queue("jobs", Order.class).job(id).orElseThrow().payload())
+                .isEqualTo(ORDER);
+        return reader.queue("jobs", RawJson.class)
+                .job(id)
+                .orElseThrow()
+                .payload()
+                .toString();
     }
 
     @Test
@@ -73,7 +84,8 @@ class ApplicationMapperIT {
         try (Redtier explicit = earlier().writeWithApplicationMapper(true).build();
                 Redtier current = builder().build();
                 Redtier optedIn = builder().writeWithApplicationMapper(true).build()) {
-            assertThat(assertReads(optedIn, current, "1")).isEqualTo("{\"order_id\":\"A\",\"due_at\":\"1970-01-01T00:00:05Z\"}");
+            assertThat(assertReads(optedIn, current, "1"))
+                    .isEqualTo("{\"order_id\":\"A\",\"due_at\":\"1970-01-01T00:00:05Z\"}");
             assertThat(assertReads(explicit, optedIn, "2")).contains("orderId");
         }
     }
@@ -84,10 +96,12 @@ class ApplicationMapperIT {
         try (Redtier redtier = builder().build()) {
             Queue<Batch> batches = redtier.queue("jobs", Batch.class);
             try (Workers unused = redtier.queue("jobs", Batch.class).work(job -> {})) {
-                assertThatThrownBy(() -> batches.add(batch)).hasMessageContainingAll("Batch.command", "cannot be read back");
+                assertThatThrownBy(() -> batches.add(batch))
+                        .hasMessageContainingAll("Batch.command", "cannot be read back");
                 assertThatThrownBy(() -> redtier.queue("jobs", Order.class).add(ORDER))
                         .hasMessageContaining("cannot be read by this process's workers");
-                assertThat(redtier.queue("other", Batch.class).add(batch).isNew()).isTrue();
+                assertThat(redtier.queue("other", Batch.class).add(batch).isNew())
+                        .isTrue();
                 try (Workers unusedRaw = redtier.queue("jobs", RawJson.class).work(job -> {})) {
                     assertThat(batches.add(batch).isNew()).isTrue();
                 }

@@ -51,7 +51,8 @@ record MissTraffic(long seed, Redis redis, Family family, Policy policy, List<Ro
                             Route.LOCAL_API,
                             Route.LOCAL_API,
                             Route.LOCAL_API);
-                case METHODS -> List.of(Route.METHOD, Route.ASYNC_METHOD, Route.PROTECTED_METHOD, Route.METHOD_WITHOUT_SYNC);
+                case METHODS ->
+                    List.of(Route.METHOD, Route.ASYNC_METHOD, Route.PROTECTED_METHOD, Route.METHOD_WITHOUT_SYNC);
                 case RESPONSES -> List.of(Route.ANONYMOUS, Route.USER);
             };
         }

@@ -1,6 +1,7 @@
 package io.redtier.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.redtier.runtime.RawJson;
@@ -21,7 +22,9 @@ class InMemoryPayloadsTest {
         ObjectMapper mapper = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         BlockingQueue<Order> handled = new LinkedBlockingQueue<>();
         try (InMemoryRedtier kit = InMemoryRedtier.start(
-                DeclaredPolicies.of(Map.of("redtier.queues.jobs.workers", "1")).orElseThrow().document(),
+                DeclaredPolicies.of(Map.of("redtier.queues.jobs.workers", "1"))
+                        .orElseThrow()
+                        .document(),
                 builder -> builder.applicationMapper(() -> mapper).writeWithApplicationMapper(true))) {
             kit.redtier().queue("jobs", RawJson.class).add(RawJson.parse("{\"order_id\":\"A\"}"));
             kit.redtier().queue("jobs", Order.class).add(new Order("B"));

@@ -28,7 +28,9 @@ import redis.clients.jedis.Jedis;
 class AddRedtierPageIT {
 
     private static final String ORDERS = "Add a lock and a queue";
-    private static final Path JAVA_25 = Path.of(System.getenv().getOrDefault("REDTIER_STATE", "../../.redtier"), "tools/java-25/bin/java").toAbsolutePath();
+    private static final Path JAVA_25 = Path.of(
+                    System.getenv().getOrDefault("REDTIER_STATE", "../../.redtier"), "tools/java-25/bin/java")
+            .toAbsolutePath();
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -55,8 +57,13 @@ class AddRedtierPageIT {
     @Test
     @Slow
     void firstStepInstallsOnlyTheLibraries(@TempDir Path installed) throws Exception {
-        Process copy = new ProcessBuilder("bash", "-o", "pipefail", "-c",
-                        "tar -cC ../.. --exclude={target,.git,.redtier,node_modules} . | tar -xC \"$0\"", folder.toString())
+        Process copy = new ProcessBuilder(
+                        "bash",
+                        "-o",
+                        "pipefail",
+                        "-c",
+                        "tar -cC ../.. --exclude={target,.git,.redtier,node_modules} . | tar -xC \"$0\"",
+                        folder.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         assertThat(copy.waitFor()).as("status of copying the sources").isZero();
@@ -65,8 +72,14 @@ class AddRedtierPageIT {
 
         // Maven also builds the dependency of the tests that it skips.
         assertThat(installed.resolve("io/redtier").toFile().list())
-                .containsExactlyInAnyOrder("redtier-parent", "redtier-testredis", "redtier-runtime", "redtier-spring-boot-starter",
-                        "redtier-testkit", "redtier-quarkus", "redtier-quarkus-deployment");
+                .containsExactlyInAnyOrder(
+                        "redtier-parent",
+                        "redtier-testredis",
+                        "redtier-runtime",
+                        "redtier-spring-boot-starter",
+                        "redtier-testkit",
+                        "redtier-quarkus",
+                        "redtier-quarkus-deployment");
         assertThat(folder.resolve("runtime/target/test-classes/io")).doesNotExist();
     }
 
@@ -109,7 +122,8 @@ class AddRedtierPageIT {
 
         onEachJava(page.packaged(shop, section), jar -> {
             String lock = "app:lock:payment:{7}";
-            try (PageApp.Running running = jar.start(); Jedis redis = REDIS.server().connect()) {
+            try (PageApp.Running running = jar.start();
+                    Jedis redis = REDIS.server().connect()) {
                 servesAndLimits(running);
 
                 redis.set(lock, "another owner");
@@ -119,11 +133,10 @@ class AddRedtierPageIT {
                 assertThat(running.send("POST", "/orders/7").body()).isEqualTo("paid 7");
                 assertThat(redis.exists(lock)).as("the lock is still held").isFalse();
 
-                await().atMost(Duration.ofSeconds(30))
-                        .untilAsserted(() -> assertThat(jar.output())
-                                .as("output on %s", jar.java())
-                                .containsOnlyOnce("Thank you for order 7.")
-                                .containsOnlyOnce("Thank you for order 8."));
+                await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(jar.output())
+                        .as("output on %s", jar.java())
+                        .containsOnlyOnce("Thank you for order 7.")
+                        .containsOnlyOnce("Thank you for order 8."));
             }
         });
     }

@@ -21,7 +21,8 @@ record Page(String text) {
 
     private static final Pattern FILE = Pattern.compile("`([^`\n]+)`:\n\n```[a-z]+\n(.*?)```\n", Pattern.DOTALL);
     private static final Pattern COMMAND = Pattern.compile("Run it: `(?:REDTIER_POLICY_DIR=(\\S+) )?mvn ([^`]+)`");
-    private static final Pattern JAR = Pattern.compile("`mvn ([^`&]+) && (?:REDTIER_POLICY_DIR=(\\S+) )?java (-jar [^`]+)`");
+    private static final Pattern JAR =
+            Pattern.compile("`mvn ([^`&]+) && (?:REDTIER_POLICY_DIR=(\\S+) )?java (-jar [^`]+)`");
     private static final Pattern INSTALL = Pattern.compile("```sh\n\\./mvnw (.+)\n");
     private static final Pattern MODULE = Pattern.compile("`([a-z/]+)` for ");
 
@@ -51,7 +52,10 @@ record Page(String text) {
     /** Adds the files of a subsection, and those at the start of its section, to an app. */
     void extend(PageApp app, String section, String subsection) throws IOException {
         List<String> parts = List.of(section(section).split("\n### ", -1));
-        String own = parts.stream().filter(part -> part.startsWith(subsection + "\n")).findFirst().orElseThrow();
+        String own = parts.stream()
+                .filter(part -> part.startsWith(subsection + "\n"))
+                .findFirst()
+                .orElseThrow();
         paste(parts.get(0) + own, app.folder());
     }
 
@@ -64,7 +68,10 @@ record Page(String text) {
 
     /** Returns the arguments with which Maven installs the libraries of all apps. */
     String installArguments() {
-        String modules = MODULE.matcher(introduction()).results().map(module -> module.group(1)).collect(Collectors.joining(","));
+        String modules = MODULE.matcher(introduction())
+                .results()
+                .map(module -> module.group(1))
+                .collect(Collectors.joining(","));
         return find(INSTALL, introduction()).group(1).replace("MODULE", modules);
     }
 

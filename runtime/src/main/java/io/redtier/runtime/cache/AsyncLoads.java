@@ -140,13 +140,15 @@ final class AsyncLoads {
     }
 
     /** As {@link BlockingLoads#lead}. */
-    <T> CompletableFuture<Lookup<T>> lead(Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader, CapturedContext context) {
+    <T> CompletableFuture<Lookup<T>> lead(
+            Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader, CapturedContext context) {
         if (!miss.granted()) {
             miss.origin().meters().count(CacheMeters.Event.BYPASS);
         }
         long start = System.nanoTime();
         AsyncLoaderCall<T> call = new AsyncLoaderCall<>(load, context, operations.callbacks());
-        CompletableFuture<Lookup<T>> result = call.result().thenCompose(
+        CompletableFuture<Lookup<T>> result = call.result()
+                .thenCompose(
                         value -> store(miss, value, System.nanoTime() - start).thenApply(stored -> {
                             miss.share(load, value, stored);
                             return miss.loaded(value);

@@ -93,9 +93,8 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
             CacheSnapshot<T> snapshot, String key, AsyncCacheLoader<? extends T> loader) {
         CacheStore store = snapshot.store(key);
         NearCache.Mark mark = snapshot.mark(key);
-        CapturedContext context = EarlyRefresh.isActive(snapshot.policy())
-                ? operations.app().captureForRefresh()
-                : CapturedContext.NONE;
+        CapturedContext context =
+                EarlyRefresh.isActive(snapshot.policy()) ? operations.app().captureForRefresh() : CapturedContext.NONE;
         CompletableFuture<Void> generation =
                 snapshot.refresh(operations, snapshot.policy().readFrom());
         return operations

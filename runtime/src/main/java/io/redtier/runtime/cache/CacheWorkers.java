@@ -148,18 +148,18 @@ public final class CacheWorkers implements AutoCloseable {
         CompletableFuture<R> result = new CompletableFuture<>();
         CapturedContext context = app.captureForWarmUp();
         Runnable work = () -> {
-                    try {
-                        result.complete(task.call());
-                    } catch (InterruptedException e) {
-                        result.cancel(false);
-                    } catch (Throwable e) {
-                        // Errors, too, must reach the caller that waits for the result.
-                        LOG.warn("{} failed: {}", name, FailureText.of(e));
-                        result.completeExceptionally(e);
-                    } finally {
-                        threads.remove(Thread.currentThread());
-                    }
-                };
+            try {
+                result.complete(task.call());
+            } catch (InterruptedException e) {
+                result.cancel(false);
+            } catch (Throwable e) {
+                // Errors, too, must reach the caller that waits for the result.
+                LOG.warn("{} failed: {}", name, FailureText.of(e));
+                result.completeExceptionally(e);
+            } finally {
+                threads.remove(Thread.currentThread());
+            }
+        };
         Thread thread = DaemonThreads.create(() -> app.run(() -> context.run(work)), name);
         threads.add(thread);
         thread.start();

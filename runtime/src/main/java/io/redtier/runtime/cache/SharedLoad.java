@@ -68,7 +68,8 @@ public final class SharedLoad {
 
     /** Stores the entry, unless the key was invalidated meanwhile. Null stores nothing. Returns whether it was stored. */
     public boolean store(LabeledEntry entry) {
-        return load != null && load.store(entry, countLoad(), load.snapshot().policy().ttl());
+        return load != null
+                && load.store(entry, countLoad(), load.snapshot().policy().ttl());
     }
 
     /** Ends a load that has nothing to store. */

@@ -49,7 +49,9 @@ public final class SplitCall {
 
     /** Starts the early refresh of a hit; null if none is due, or another caller runs it. */
     public SplitLoad tryRefresh() {
-        long left = stored == null || stored.value().isAbsence() || holdsOnlyCopy() ? -1 : refresher.begin(snapshot, key, stored.metadata());
+        long left = stored == null || stored.value().isAbsence() || holdsOnlyCopy()
+                ? -1
+                : refresher.begin(snapshot, key, stored.metadata());
         if (left < 0) {
             return null;
         }

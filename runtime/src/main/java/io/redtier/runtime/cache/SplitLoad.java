@@ -61,7 +61,8 @@ public final class SplitLoad {
 
     private boolean write(LabeledEntry entry) {
         if (joined == null) {
-            return miss.writes() && miss.lease().store(entry, countLoad(), snapshot.policy().ttl());
+            return miss.writes()
+                    && miss.lease().store(entry, countLoad(), snapshot.policy().ttl());
         }
         if (entry == null) {
             // The holder of the lease may still have a result to store.

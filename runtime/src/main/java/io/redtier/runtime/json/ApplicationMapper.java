@@ -44,7 +44,8 @@ final class ApplicationMapper {
                 known = lookUp();
             } catch (RuntimeException e) {
                 if (warned.compareAndSet(false, true)) {
-                    LOG.warn("the application's JSON mapper is unavailable, so payloads that need it are unreadable", e);
+                    LOG.warn(
+                            "the application's JSON mapper is unavailable, so payloads that need it are unreadable", e);
                 }
                 throw e;
             }
@@ -59,8 +60,9 @@ final class ApplicationMapper {
                 ? Jackson2Binding.of(jackson2, allowsLoss)
                 : ReadingMapper.HAS_JACKSON_3 ? Jackson3Binding.of(mapper, allowsLoss) : null;
         if (found == null) {
-            throw new IllegalArgumentException("applicationMapper returned a " + mapper.getClass().getName()
-                    + ", which is not a JSON mapper; return an ObjectMapper of Jackson 2 or 3 for JSON");
+            throw new IllegalArgumentException(
+                    "applicationMapper returned a " + mapper.getClass().getName()
+                            + ", which is not a JSON mapper; return an ObjectMapper of Jackson 2 or 3 for JSON");
         }
         return found;
     }

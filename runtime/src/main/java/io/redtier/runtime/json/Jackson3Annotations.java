@@ -56,7 +56,9 @@ final class Jackson3Annotations extends NopAnnotationIntrospector {
     @Override
     public List<NamedType> findSubtypes(Annotated type) {
         return type instanceof AnnotatedClass && type.getRawType().isSealed() && !type.hasAnnotation(JsonSubTypes.class)
-                ? Arrays.stream(type.getRawType().getPermittedSubclasses()).map(NamedType::new).toList()
+                ? Arrays.stream(type.getRawType().getPermittedSubclasses())
+                        .map(NamedType::new)
+                        .toList()
                 : null;
     }
 }

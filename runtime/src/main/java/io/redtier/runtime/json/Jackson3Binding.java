@@ -86,7 +86,8 @@ final class Jackson3Binding implements JsonBinding {
     @Override
     public Object read(byte[] json, boolean lenient) throws IOException {
         try {
-            return (lenient ? reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) : reader).readValue(json);
+            return (lenient ? reader.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) : reader)
+                    .readValue(json);
         } catch (JacksonException e) {
             throw translate(e);
         }

@@ -91,7 +91,9 @@ final class KotlinClasses extends NopAnnotationIntrospector {
         }
         KFunction<?> primary =
                 KClasses.getPrimaryConstructor(JvmClassMappingKt.getKotlinClass(constructor.getDeclaringClass()));
-        return primary != null && primary.equals(function(constructor.getMember())) ? JsonCreator.Mode.PROPERTIES : null;
+        return primary != null && primary.equals(function(constructor.getMember()))
+                ? JsonCreator.Mode.PROPERTIES
+                : null;
     }
 
     /** Jackson does not see the annotations of a synthetic constructor. */
@@ -99,7 +101,10 @@ final class KotlinClasses extends NopAnnotationIntrospector {
         return Stream.<Executable[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods())
                         .flatMap(Arrays::stream)
                         .anyMatch(creator -> !creator.isSynthetic() && creator.isAnnotationPresent(JsonCreator.class))
-                || library.getSerializationConfig().introspect(library.constructType(type)).findJsonValueAccessor() != null;
+                || library.getSerializationConfig()
+                                .introspect(library.constructType(type))
+                                .findJsonValueAccessor()
+                        != null;
     }
 
     @Override
@@ -109,10 +114,15 @@ final class KotlinClasses extends NopAnnotationIntrospector {
         }
         if (member instanceof AnnotatedParameter parameter) {
             KFunction<?> function = function(parameter.getMember());
-            return function == null ? null : KCallables.getValueParameters(function).get(parameter.getIndex()).getName();
+            return function == null
+                    ? null
+                    : KCallables.getValueParameters(function)
+                            .get(parameter.getIndex())
+                            .getName();
         }
         return member instanceof AnnotatedMethod && member.getName().matches("[gs]et[^-]+-.+")
-                ? Character.toLowerCase(member.getName().charAt(3)) + ReadingMapper.withoutSuffix(member.getName().substring(4))
+                ? Character.toLowerCase(member.getName().charAt(3))
+                        + ReadingMapper.withoutSuffix(member.getName().substring(4))
                 : null;
     }
 
@@ -127,7 +137,9 @@ final class KotlinClasses extends NopAnnotationIntrospector {
 
     @Override
     public List<NamedType> findSubtypes(Annotated type) {
-        if (!(type instanceof AnnotatedClass) || !isKotlin(type.getRawType()) || type.hasAnnotation(JsonSubTypes.class)) {
+        if (!(type instanceof AnnotatedClass)
+                || !isKotlin(type.getRawType())
+                || type.hasAnnotation(JsonSubTypes.class)) {
             return null;
         }
         return JvmClassMappingKt.getKotlinClass(type.getRawType()).getSealedSubclasses().stream()

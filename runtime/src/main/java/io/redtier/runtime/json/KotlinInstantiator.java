@@ -38,13 +38,16 @@ final class KotlinInstantiator extends ValueInstantiator.Delegating {
 
     KotlinInstantiator(ValueInstantiator usual, Class<?> type) {
         super(usual);
-        Executable creator = usual.getWithArgsCreator() == null ? null : (Executable) usual.getWithArgsCreator().getMember();
+        Executable creator = usual.getWithArgsCreator() == null
+                ? null
+                : (Executable) usual.getWithArgsCreator().getMember();
         KFunction<?> function = creator == null ? null : KotlinClasses.function(creator);
         this.type = JvmClassMappingKt.getKotlinClass(type);
         this.parameters = function == null ? List.of() : KCallables.getValueParameters(function);
         boolean hasDefaults = parameters.stream().anyMatch(KParameter::isOptional);
         this.parameterTypes = hasDefaults ? creator.getParameterTypes() : null;
-        this.companion = hasDefaults && creator instanceof Method ? KClasses.getCompanionObjectInstance(this.type) : null;
+        this.companion =
+                hasDefaults && creator instanceof Method ? KClasses.getCompanionObjectInstance(this.type) : null;
         this.stub = hasDefaults ? findStub(creator) : null;
     }
 
@@ -54,7 +57,8 @@ final class KotlinInstantiator extends ValueInstantiator.Delegating {
                 : companion.getClass().getDeclaredMethods();
         return Arrays.stream(candidates)
                 .filter(candidate -> companion == null || candidate.getName().equals(creator.getName() + "$default"))
-                .filter(candidate -> candidate.isSynthetic() && fits(candidate.getParameterTypes()) && candidate.trySetAccessible())
+                .filter(candidate ->
+                        candidate.isSynthetic() && fits(candidate.getParameterTypes()) && candidate.trySetAccessible())
                 .findFirst()
                 .orElse(null);
     }
@@ -64,7 +68,8 @@ final class KotlinInstantiator extends ValueInstantiator.Delegating {
         return stubTypes.length == first() + parameters.size() + masks + 1
                 && stubTypes[stubTypes.length - 2] == int.class
                 && IntStream.range(0, parameters.size())
-                        .allMatch(i -> stubTypes[first() + i] == parameterTypes[i] || KotlinValueClass.is(stubTypes[first() + i]));
+                        .allMatch(i -> stubTypes[first() + i] == parameterTypes[i]
+                                || KotlinValueClass.is(stubTypes[first() + i]));
     }
 
     private int first() {
@@ -85,14 +90,17 @@ final class KotlinInstantiator extends ValueInstantiator.Delegating {
             return super.createFromObjectWith(context, properties, values);
         }
         Class<?>[] types = stub.getParameterTypes();
-        Object[] arguments = Arrays.stream(types).map(each -> each.isPrimitive() ? ClassUtil.defaultValue(each) : null).toArray();
+        Object[] arguments = Arrays.stream(types)
+                .map(each -> each.isPrimitive() ? ClassUtil.defaultValue(each) : null)
+                .toArray();
         try {
             for (int i = 0; i < properties.length; i++) {
                 int index = first() + i;
                 if (values.hasParameter(properties[i]) || !parameters.get(i).isOptional()) {
                     Object value = values.getParameter(properties[i]);
                     // The stub takes a value class with nullable content in its boxed form.
-                    arguments[index] = types[index] == parameterTypes[i] ? value : KotlinValueClass.box(types[index], value);
+                    arguments[index] =
+                            types[index] == parameterTypes[i] ? value : KotlinValueClass.box(types[index], value);
                 } else {
                     int mask = first() + properties.length + i / Integer.SIZE;
                     arguments[mask] = (Integer) arguments[mask] | (1 << (i % Integer.SIZE));

@@ -47,7 +47,8 @@ final class KotlinValueClass extends StdDeserializer<Object> {
     }
 
     static boolean is(Class<?> type) {
-        return type.isAnnotationPresent(Metadata.class) && JvmClassMappingKt.getKotlinClass(type).isValue();
+        return type.isAnnotationPresent(Metadata.class)
+                && JvmClassMappingKt.getKotlinClass(type).isValue();
     }
 
     /** Returns the instance of a value class for its content, which the class's {@code init} blocks check. */
@@ -96,9 +97,12 @@ final class KotlinValueClass extends StdDeserializer<Object> {
     private final class Keys extends KeyDeserializer {
         @Override
         public Object deserializeKey(String key, DeserializationContext context) throws IOException {
-            String start = handledType().getSimpleName() + "(" + content(handledType()).getName() + "=";
-            String text = key.startsWith(start) && key.endsWith(")") ? key.substring(start.length(), key.length() - 1) : key;
-            Object value = create(context, context.findKeyDeserializer(contentType, null).deserializeKey(text, context));
+            String start =
+                    handledType().getSimpleName() + "(" + content(handledType()).getName() + "=";
+            String text =
+                    key.startsWith(start) && key.endsWith(")") ? key.substring(start.length(), key.length() - 1) : key;
+            Object value = create(
+                    context, context.findKeyDeserializer(contentType, null).deserializeKey(text, context));
             if (!value.toString().equals(key)) {
                 throw context.weirdKeyException(handledType(), key, "it is not the text of a value");
             }

@@ -17,7 +17,8 @@ public final class PayloadFormat {
     private final boolean applicationWrites;
     private final List<PayloadJson<?>> workers = new CopyOnWriteArrayList<>();
 
-    private PayloadFormat(ObjectMapper library, boolean allowsLoss, Supplier<?> application, boolean applicationWrites) {
+    private PayloadFormat(
+            ObjectMapper library, boolean allowsLoss, Supplier<?> application, boolean applicationWrites) {
         this.mapper = extend(library);
         this.allowsLoss = allowsLoss;
         this.readingMapper = application == null ? null : ReadingMapper.of(mapper);
@@ -40,7 +41,8 @@ public final class PayloadFormat {
      * @param application returns a mapper of Jackson 2 or 3, or null for the default
      * @param applicationWrites whether that mapper writes payloads, instead of the library's
      */
-    public static PayloadFormat of(ObjectMapper library, boolean allowsLoss, Supplier<?> application, boolean applicationWrites) {
+    public static PayloadFormat of(
+            ObjectMapper library, boolean allowsLoss, Supplier<?> application, boolean applicationWrites) {
         return new PayloadFormat(library, allowsLoss, application, applicationWrites);
     }
 
@@ -52,7 +54,9 @@ public final class PayloadFormat {
     /** Returns the JSON of a job's result, which must not be null. */
     public byte[] writeResult(Object result) throws IOException {
         return applicationWrites
-                ? application.bind(mapper.constructType(result.getClass()), true).write(result, false)
+                ? application
+                        .bind(mapper.constructType(result.getClass()), true)
+                        .write(result, false)
                 : mapper.writeValueAsBytes(result);
     }
 
@@ -84,8 +88,7 @@ public final class PayloadFormat {
     private static ObjectMapper extend(ObjectMapper original) {
         ObjectMapper copy = WholeJson.keepingOrder(original);
         if (copy != original) {
-            AnnotationIntrospector names =
-                    original.getDeserializationConfig().getAnnotationIntrospector();
+            AnnotationIntrospector names = original.getDeserializationConfig().getAnnotationIntrospector();
             copy.registerModule(new Jackson3Trees(original));
             copy.registerModule(new SimpleModule("redtier-getter-aliases") {
                 @Override

@@ -83,8 +83,9 @@ public final class PayloadJson<T> {
             }
             String problem = value.getClass().getName() + loss.get();
             if (!format.allowsLoss()) {
-                throw new IllegalArgumentException(owner + " rejects a value that would lose data as JSON: " + problem + optIn()
-                        + ". To accept the loss, set allowLossyPayloads(true) or REDTIER_ALLOW_LOSSY_PAYLOADS=true");
+                throw new IllegalArgumentException(
+                        owner + " rejects a value that would lose data as JSON: " + problem + optIn()
+                                + ". To accept the loss, set allowLossyPayloads(true) or REDTIER_ALLOW_LOSSY_PAYLOADS=true");
             }
             allowedLosses.accept(problem);
             return usual;
@@ -96,7 +97,8 @@ public final class PayloadJson<T> {
 
     private byte[] serialize(T value, boolean zones) throws IOException {
         return format.applicationWrites()
-                ? PayloadMarker.APPLICATION.appendTo(format.application().bind(type, true).write(value, zones))
+                ? PayloadMarker.APPLICATION.appendTo(
+                        format.application().bind(type, true).write(value, zones))
                 : library.write(value, zones);
     }
 

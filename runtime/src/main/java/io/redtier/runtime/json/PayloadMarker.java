@@ -1,6 +1,7 @@
 package io.redtier.runtime.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 
 /** Whitespace after a payload that selects the mapper which reads it. Other readers skip it (docs/stored-formats.md). */
@@ -17,7 +18,10 @@ enum PayloadMarker {
     }
 
     byte[] appendTo(byte[] json) {
-        return ByteBuffer.allocate(json.length + suffix.length()).put(json).put(suffix.getBytes(UTF_8)).array();
+        return ByteBuffer.allocate(json.length + suffix.length())
+                .put(json)
+                .put(suffix.getBytes(UTF_8))
+                .array();
     }
 
     boolean isOn(byte[] stored) {

@@ -34,7 +34,8 @@ final class PayloadReader {
         this.library = library;
         this.plain = new Reading(() -> library, () -> library);
         if (format.readingMapper() != null) {
-            usual.add(new Reading(() -> new Jackson2Binding(format.readingMapper(), type, format.allowsLoss()), () -> library));
+            usual.add(new Reading(
+                    () -> new Jackson2Binding(format.readingMapper(), type, format.allowsLoss()), () -> library));
         }
         usual.add(plain);
     }
@@ -84,7 +85,10 @@ final class PayloadReader {
     private byte[] rewritten(Object value, byte[] stored) {
         try {
             byte[] again = library.write(value, false);
-            return Arrays.equals(again, stored) || tree(library.write(value, true)).equals(tree(stored)) ? stored : again;
+            return Arrays.equals(again, stored)
+                            || tree(library.write(value, true)).equals(tree(stored))
+                    ? stored
+                    : again;
         } catch (IOException | RuntimeException onlyReadable) {
             return stored;
         }
@@ -145,7 +149,8 @@ final class PayloadReader {
         }
         return PayloadMarker.APPLICATION.isOn(stored)
                 ? List.of(application())
-                : Stream.concat(usual.stream(), Stream.of(applicationWithLibraryNames())).toList();
+                : Stream.concat(usual.stream(), Stream.of(applicationWithLibraryNames()))
+                        .toList();
     }
 
     private Reading application() {
@@ -202,7 +207,8 @@ final class PayloadReader {
             } catch (VirtualMachineError e) {
                 throw e;
             } catch (RuntimeException | Error e) {
-                // Jackson wraps neither what the root value's deserializer throws, nor the errors of Kotlin's reflection.
+                // Jackson wraps neither what the root value's deserializer throws, nor the errors of Kotlin's
+                // reflection.
                 throw new JsonMappingException(null, e.getMessage(), e);
             }
         }

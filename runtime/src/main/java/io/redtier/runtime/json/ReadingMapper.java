@@ -51,7 +51,8 @@ final class ReadingMapper {
         String getter = "get" + Character.toUpperCase(property.charAt(0)) + property.substring(1);
         return library.getSerializationConfig().introspect(library.constructType(owner)).findProperties().stream()
                 .filter(written -> written.hasGetter()
-                        && List.of(getter, property).contains(withoutSuffix(written.getGetter().getName())))
+                        && List.of(getter, property)
+                                .contains(withoutSuffix(written.getGetter().getName())))
                 .map(BeanPropertyDefinition::getName)
                 .findFirst()
                 .orElse(property);

@@ -66,12 +66,7 @@ final class Lease implements LockHandle, ManualLease {
     private Runnable callback;
 
     /** @param held the granted lock; its lease is renewed at every third of its time if the policy says so */
-    Lease(
-            ProcessLock held,
-            Issuer issuer,
-            Time time,
-            LockServices services,
-            LockMeters meters) {
+    Lease(ProcessLock held, Issuer issuer, Time time, LockServices services, LockMeters meters) {
         this.held = held;
         this.issuer = issuer;
         this.time = time;
@@ -277,7 +272,8 @@ final class Lease implements LockHandle, ManualLease {
             return;
         }
         try {
-            DaemonThreads.create(() -> app.runIsolated(listener), "redtier-lock-lost").start();
+            DaemonThreads.create(() -> app.runIsolated(listener), "redtier-lock-lost")
+                    .start();
         } catch (OutOfMemoryError e) {
             // No thread is available: delaying other renewals is better than losing this notification.
             app.runIsolated(listener);

@@ -125,7 +125,11 @@ public final class AnnotatedCalls {
         return delay.isZero()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, redtier.appContext().on(TURNS)));
+                        () -> {},
+                        CompletableFuture.delayedExecutor(
+                                delay.toNanos(),
+                                TimeUnit.NANOSECONDS,
+                                redtier.appContext().on(TURNS)));
     }
 
     /** Takes the lock without a thread; closing the handle does not wait either. */

@@ -33,7 +33,10 @@ public final class KeyText {
         static final Format IN_DATA_CLASS = new Format(true, true);
 
         boolean sorts(Set<?> set) {
-            return sortsSets || (readsKotlin && set.stream().anyMatch(part -> KotlinValues.accessors(part).isPresent()));
+            return sortsSets
+                    || (readsKotlin
+                            && set.stream().anyMatch(part -> KotlinValues.accessors(part)
+                                    .isPresent()));
         }
     }
 
@@ -119,7 +122,9 @@ public final class KeyText {
         }
         if (key instanceof Record record) {
             return parts(
-                    Arrays.stream(record.getClass().getRecordComponents()).map(part -> value(part.getAccessor(), record)), format);
+                    Arrays.stream(record.getClass().getRecordComponents())
+                            .map(part -> value(part.getAccessor(), record)),
+                    format);
         }
         if (key instanceof Set<?> set && format.sorts(set)) {
             return joined(set.stream().map(part -> plain(part, format)).sorted(SHORTEST_FIRST));

@@ -14,7 +14,8 @@ final class KotlinValues {
         @Override
         protected Optional<Accessors> computeValue(Class<?> type) {
             boolean isKotlin = Arrays.stream(type.getDeclaredAnnotations())
-                    .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+                    .anyMatch(
+                            annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
             return isKotlin ? valueClass(type).or(() -> dataClass(type)) : Optional.empty();
         }
     };
@@ -51,7 +52,9 @@ final class KotlinValues {
     }
 
     private static Optional<Method> getter(Class<?> type, String name) {
-        return methods(type, name).filter(method -> method.getParameterCount() == 0).findFirst();
+        return methods(type, name)
+                .filter(method -> method.getParameterCount() == 0)
+                .findFirst();
     }
 
     /** The compiler appends {@code -hash} to a name if the signature has a value class, and {@code $module} if it is internal. */

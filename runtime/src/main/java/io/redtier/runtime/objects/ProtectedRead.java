@@ -67,10 +67,16 @@ record ProtectedRead(Entries entries, PendingChanges changes, CacheKey key, Spli
             storing.apply(pending.value()).run();
             return Read.of(pending);
         }
-        return new Read(null, storing, load::abandon, load.load(), failure -> {
-            load.fail(failure);
-            return substitute.apply(failure);
-        }, refreshed);
+        return new Read(
+                null,
+                storing,
+                load::abandon,
+                load.load(),
+                failure -> {
+                    load.fail(failure);
+                    return substitute.apply(failure);
+                },
+                refreshed);
     }
 
     private static <R> R orFail(SplitLoad load, Supplier<R> step) {

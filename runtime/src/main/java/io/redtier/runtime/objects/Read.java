@@ -16,7 +16,13 @@ import java.util.function.Supplier;
  * @param failing   implements {@link #fail}; null if a failure only abandons the miss
  * @param refreshed the unexpired value if the miss is an early refresh; otherwise null
  */
-public record Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load, Function<Throwable, Lookup<Object>> failing, Lookup<Object> refreshed) {
+public record Read(
+        Lookup<Object> hit,
+        Function<Object, Runnable> storing,
+        Runnable abandoned,
+        Load load,
+        Function<Throwable, Lookup<Object>> failing,
+        Lookup<Object> refreshed) {
     static final Runnable NOTHING = () -> {};
 
     Read(Lookup<Object> hit, Function<Object, Runnable> storing, Runnable abandoned, Load load) {

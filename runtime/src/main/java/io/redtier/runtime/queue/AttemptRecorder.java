@@ -100,7 +100,8 @@ final class AttemptRecorder {
     private void logStackTrace(AttemptEnd end, Throwable error) {
         try {
             if (end == AttemptEnd.DEAD && !job.timedOut() && !work.isAsync() && !(error instanceof UnreadablePayload)) {
-                LOG.warn("job {} of queue \"{}\" is a dead letter because of this error", job.id(), work.queue(), error);
+                LOG.warn(
+                        "job {} of queue \"{}\" is a dead letter because of this error", job.id(), work.queue(), error);
             } else {
                 LOG.debug("job {} failed with this error", job.id(), error);
             }

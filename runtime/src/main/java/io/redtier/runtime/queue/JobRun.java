@@ -72,7 +72,8 @@ final class JobRun<T> {
         if (claimed.timedOut()) {
             ended(new IOException("its worker died, or was silent for longer than visibilityTimeout"), handled);
         } else if (work.isAsync()) {
-            var unused = work.app().callIsolated(this::handleAsync).whenComplete((done, failure) -> ended(failure, handled));
+            var unused =
+                    work.app().callIsolated(this::handleAsync).whenComplete((done, failure) -> ended(failure, handled));
         } else {
             ended(work.app().callIsolated(this::handle), handled);
         }

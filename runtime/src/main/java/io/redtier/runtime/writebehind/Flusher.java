@@ -50,8 +50,8 @@ final class Flusher<T> implements AutoCloseable {
         for (int i = 0; i < Partition.COUNT; i++) {
             Runnable each = i == 0 ? gauges::update : () -> {};
             Runnable partition = new PartitionFlusher<>(i, pendingWrites, round, renewals, closed, each);
-            Thread thread = DaemonThreads.create(() -> app.run(partition),
-                    "redtier-flush-" + pendingWrites.cache() + "-" + i);
+            Thread thread =
+                    DaemonThreads.create(() -> app.run(partition), "redtier-flush-" + pendingWrites.cache() + "-" + i);
             threads.add(thread);
         }
     }

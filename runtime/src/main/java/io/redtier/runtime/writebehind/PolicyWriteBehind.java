@@ -58,7 +58,8 @@ public final class PolicyWriteBehind<T> implements WriteBehind<T> {
         }
         pendingWrites.site();
         pendingWrites.noteFlusher();
-        Flusher<T> flusher = new Flusher<>(pendingWrites, values, writer, renewals, () -> stats(Repeat.READ), meters, app);
+        Flusher<T> flusher =
+                new Flusher<>(pendingWrites, values, writer, renewals, () -> stats(Repeat.READ), meters, app);
         running.add(flusher);
         flusher.start();
         return () -> {

@@ -3,6 +3,7 @@ package io.redtier.runtime.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -55,7 +56,9 @@ class ApplicationMapperTest {
         }
     }
 
-    record Price(@JsonDeserialize(converter = ToCents.class) Long cents, @JsonDeserialize(as = Email.class) Address to) {}
+    record Price(
+            @JsonDeserialize(converter = ToCents.class) Long cents,
+            @JsonDeserialize(as = Email.class) Address to) {}
 
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     @JsonDeserialize(builder = Built.Builder.class)
@@ -113,7 +116,11 @@ class ApplicationMapperTest {
     }
 
     private static <T> PayloadJson<T> json(Object mapper, boolean writes, Class<T> type) {
-        return new PayloadJson<>("queue", PayloadFormat.of(LIBRARY, false, () -> mapper, writes), LIBRARY.constructType(type), loss -> {});
+        return new PayloadJson<>(
+                "queue",
+                PayloadFormat.of(LIBRARY, false, () -> mapper, writes),
+                LIBRARY.constructType(type),
+                loss -> {});
     }
 
     private static byte[] bytes(String json) {
@@ -129,7 +136,9 @@ class ApplicationMapperTest {
 
         assertThat(usual).isEqualTo(bytes("{'orderId':'A','dueDay':'MONDAY'}"));
         assertThat(optedIn).isEqualTo(bytes("{'order_id':'A','due_day':'MONDAY'} \t \t"));
-        for (byte[] stored : List.of(usual, optedIn,
+        for (byte[] stored : List.of(
+                usual,
+                optedIn,
                 bytes("{'order_id':'A','due_day':'MONDAY','other':1}"),
                 bytes("{'orderId':'A','dueDay':'MONDAY','other':1}"))) {
             assertThat(json(mapper, false, Tolerant.class).read(stored)).isEqualTo(order);
@@ -172,9 +181,12 @@ class ApplicationMapperTest {
         WholeJson<Letter> usual = new WholeJson<>(LIBRARY, LIBRARY.constructType(Letter.class));
 
         assertThat(letters.readComplete(letters.write(letter), usual)).isEqualTo(letter);
-        assertThat(letters.readComplete(json(mapper, true, Letter.class).write(letter), usual)).isEqualTo(letter);
-        assertThat(letters.readComplete(json(mapper, true, Letter.class).write(null), usual)).isNull();
-        assertThat(letters.readKnownProperties(bytes("{'send_to':{'user_name':'ada'},'new':1} \t \t"))).isEqualTo(letter);
+        assertThat(letters.readComplete(json(mapper, true, Letter.class).write(letter), usual))
+                .isEqualTo(letter);
+        assertThat(letters.readComplete(json(mapper, true, Letter.class).write(null), usual))
+                .isNull();
+        assertThat(letters.readKnownProperties(bytes("{'send_to':{'user_name':'ada'},'new':1} \t \t")))
+                .isEqualTo(letter);
         assertThatThrownBy(() -> letters.readComplete(bytes("{} \t \t"), usual)).isInstanceOf(IOException.class);
     }
 
@@ -184,7 +196,8 @@ class ApplicationMapperTest {
         ZonedDateTime tokyo = ZonedDateTime.parse("2027-03-01T09:00+09:00[Asia/Tokyo]");
         PayloadJson<Event> events = json(mapper, true, Event.class);
 
-        assertThat(events.read(events.write(new Event(tokyo, new Email("ada"))))).isEqualTo(new Event(tokyo, Map.of("user_name", "ada")));
+        assertThat(events.read(events.write(new Event(tokyo, new Email("ada")))))
+                .isEqualTo(new Event(tokyo, Map.of("user_name", "ada")));
         assertThatThrownBy(() -> events.write(new Event(tokyo, new BigDecimal("12345678901234567.89"))))
                 .hasMessageContaining("Event.data changes");
     }
@@ -205,7 +218,9 @@ class ApplicationMapperTest {
         json.noteConsumer();
 
         assertThat(json.write(built)).isEqualTo(LIBRARY.writeValueAsBytes(built));
-        assertThat(json.read(bytes("{'urgent':true}"))).usingRecursiveComparison().isEqualTo(built);
+        assertThat(json.read(bytes("{'urgent':true}")))
+                .usingRecursiveComparison()
+                .isEqualTo(built);
         assertThat(json.read(bytes("{'page_count':4}")).getPageCount()).isEqualTo(4);
     }
 
@@ -219,7 +234,8 @@ class ApplicationMapperTest {
         assertThat(LIBRARY.readTree(written).get("cents").asInt()).isEqualTo(5);
         assertThatThrownBy(() -> prices.read(written)).isInstanceOf(IOException.class);
         prices.noteConsumer();
-        assertThatThrownBy(() -> prices.write(needsTheMapper)).hasMessageContainingAll("Price.cents", "writeWithApplicationMapper");
+        assertThatThrownBy(() -> prices.write(needsTheMapper))
+                .hasMessageContainingAll("Price.cents", "writeWithApplicationMapper");
     }
 
     @Test

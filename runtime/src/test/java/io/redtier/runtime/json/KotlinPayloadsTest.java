@@ -3,6 +3,7 @@ package io.redtier.runtime.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -20,7 +21,8 @@ class KotlinPayloadsTest {
             new URL[] {KotlinPayloadsTest.class.getResource("/kotlin/payloads.jar")},
             KotlinPayloadsTest.class.getClassLoader());
     /** The mapper of 1.2.0. */
-    private static final ObjectMapper LIBRARY = JsonMapper.builder().findAndAddModules().build();
+    private static final ObjectMapper LIBRARY =
+            JsonMapper.builder().findAndAddModules().build();
     /** Has no Kotlin module to fall back on. */
     private static final PayloadFormat ALONE = PayloadFormat.of(LIBRARY, false, () -> LIBRARY, false);
 
@@ -35,7 +37,8 @@ class KotlinPayloadsTest {
     }
 
     static List<?> samples() throws ReflectiveOperationException {
-        return (List<?>) KOTLIN.loadClass("payloads.PayloadsKt").getMethod("samples").invoke(null);
+        return (List<?>)
+                KOTLIN.loadClass("payloads.PayloadsKt").getMethod("samples").invoke(null);
     }
 
     @ParameterizedTest
@@ -76,17 +79,23 @@ class KotlinPayloadsTest {
 
     @Test
     void doesNotDropUnknownPropertiesOrFractions() {
-        assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"color\":true}")).hasMessageContaining("Print.color");
-        assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"copies\":1.5}")).hasMessageContaining("Print.copies");
-        assertThatThrownBy(() -> read("OrderId", "{\"value\":\"A\",\"shop\":1}")).hasMessageContaining("OrderId.shop");
+        assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"color\":true}"))
+                .hasMessageContaining("Print.color");
+        assertThatThrownBy(() -> read("Print", "{\"orderId\":\"A\",\"copies\":1.5}"))
+                .hasMessageContaining("Print.copies");
+        assertThatThrownBy(() -> read("OrderId", "{\"value\":\"A\",\"shop\":1}"))
+                .hasMessageContaining("OrderId.shop");
     }
 
     @Test
     void writesValueClassesWithTheKotlinModuleAfterTheOptIn() throws Exception {
         Object boxed = samples().get(2);
-        byte[] written = json(PayloadFormat.of(LIBRARY, false, () -> null, true), boxed.getClass()).write(boxed);
+        byte[] written = json(PayloadFormat.of(LIBRARY, false, () -> null, true), boxed.getClass())
+                .write(boxed);
 
         assertThat(written).asString(UTF_8).startsWith("{\"ids\":[\"A\"],\"tip\":1,\"prices\":{\"B\":2}}");
-        assertThat(json(PayloadFormat.of(LIBRARY, false, () -> null, false), boxed.getClass()).read(written)).isEqualTo(boxed);
+        assertThat(json(PayloadFormat.of(LIBRARY, false, () -> null, false), boxed.getClass())
+                        .read(written))
+                .isEqualTo(boxed);
     }
 }

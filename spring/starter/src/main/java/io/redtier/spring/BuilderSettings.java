@@ -13,7 +13,8 @@ public final class BuilderSettings {
     /** Applies the meter registry, the properties {@code redtier.cache.*} and then the customizers, and returns the builder. */
     public static Redtier.Builder apply(Redtier.Builder builder, BeanFactory beans) {
         beans.getBeanProvider(MeterRegistry.class).ifAvailable(builder::meterRegistry);
-        beans.getBeanProvider(RedtierCacheProperties.class).ifAvailable(caches -> builder.objectCaches(caches.settings()));
+        beans.getBeanProvider(RedtierCacheProperties.class)
+                .ifAvailable(caches -> builder.objectCaches(caches.settings()));
         beans.getBeanProvider(RedtierBuilderCustomizer.class)
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));

@@ -67,7 +67,8 @@ class CachePolicyChangesIT {
         for (ProviderApp app : apps) {
             Path directory = Path.of(app.context().getEnvironment().getProperty("redtier.policy-directory"));
             try {
-                Path next = Files.write(directory.resolve("next"), PolicyDocuments.write(document.withGeneration(generation)));
+                Path next = Files.write(
+                        directory.resolve("next"), PolicyDocuments.write(document.withGeneration(generation)));
                 Files.move(next, directory.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -140,7 +141,10 @@ class CachePolicyChangesIT {
                 return "old";
             };
             // JCache holds a lock during a synchronized load, for which the purge would wait.
-            assertThat(provider.equals(JCACHE) ? app.products().find("1", slowQuery) : app.products().findSync("1", slowQuery))
+            assertThat(
+                            provider.equals(JCACHE)
+                                    ? app.products().find("1", slowQuery)
+                                    : app.products().findSync("1", slowQuery))
                     .isEqualTo("old");
             assertThat(app.read("1", "new")).isEqualTo("new");
         }

@@ -84,7 +84,8 @@ class CacheProvidersIT {
     void caffeineKeepsItsCachesAndItsLimit(boolean byBean) {
         try (ProviderApp app = byBean ? start(List.of(CaffeineBean.class)) : start(List.of(), CAFFEINE)) {
             assertBothStoresWork(app);
-            var cache = (com.github.benmanes.caffeine.cache.Cache<?, ?>) app.cache().getNativeCache();
+            var cache =
+                    (com.github.benmanes.caffeine.cache.Cache<?, ?>) app.cache().getNativeCache();
             assertThat(cache.policy().eviction().orElseThrow().getMaximum()).isEqualTo(77);
         }
     }
@@ -162,7 +163,8 @@ class CacheProvidersIT {
     }
 
     private static Class<?> ofSpringBoot(String name) {
-        String place = SpringBootVersion.getVersion().startsWith("3.") ? "autoconfigure.cache." : "cache.autoconfigure.";
+        String place =
+                SpringBootVersion.getVersion().startsWith("3.") ? "autoconfigure.cache." : "cache.autoconfigure.";
         return ClassUtils.resolveClassName("org.springframework.boot." + place + name, null);
     }
 
@@ -175,7 +177,8 @@ class CacheProvidersIT {
             return null;
         }));
         return ProviderApp.start(ProviderApp.builder(REDIS.server(), beans)
-                .initializers((GenericApplicationContext context) -> context.registerBeanDefinition("customizer", bean)));
+                .initializers(
+                        (GenericApplicationContext context) -> context.registerBeanDefinition("customizer", bean)));
     }
 
     @Test

@@ -180,7 +180,8 @@ class ContextPropagationIT {
     @Test
     void aWarmUpHasTheTenantButNoRequestOrTransaction() {
         Cache<String> cache = redtier.cache("ahead", String.class);
-        cache.warmUp(limit -> List.of("warm"), keys -> Map.of("warm", context())).join();
+        cache.warmUp(limit -> List.of("warm"), keys -> Map.of("warm", context()))
+                .join();
         assertThat(cache.get("warm", key -> "cold").value()).isEqualTo(IN_BACKGROUND);
     }
 

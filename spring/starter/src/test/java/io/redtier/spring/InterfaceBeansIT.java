@@ -155,7 +155,9 @@ class InterfaceBeansIT {
                     .requestFactory(new SimpleClientHttpRequestFactory())
                     .baseUrl("http://127.0.0.1:" + bank.getAddress().getPort())
                     .build();
-            return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(client)).build().createClient(type);
+            return HttpServiceProxyFactory.builderFor(RestClientAdapter.create(client))
+                    .build()
+                    .createClient(type);
         }
     }
 
@@ -192,7 +194,10 @@ class InterfaceBeansIT {
     @Test
     void anHttpClientTakesItsTtlFromANamedParameter() {
         app.getBean(Bank.class).cached("ann", 600);
-        assertThat(app.getBean(Redtier.class).cache("a", Object.class).explain("ann").ttl())
+        assertThat(app.getBean(Redtier.class)
+                        .cache("a", Object.class)
+                        .explain("ann")
+                        .ttl())
                 .isBetween(Duration.ofMinutes(5), Duration.ofMinutes(10));
     }
 

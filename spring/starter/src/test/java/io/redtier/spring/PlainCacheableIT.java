@@ -64,17 +64,23 @@ class PlainCacheableIT {
             return query.call();
         }
 
-        @Cacheable(cacheNames = {"a", "b"}, key = "#key")
+        @Cacheable(
+                cacheNames = {"a", "b"},
+                key = "#key")
         public Object inTwoCaches(String key, Callable<?> query) throws Exception {
             return query.call();
         }
 
-        @Caching(cacheable = @Cacheable(cacheNames = "a", key = "#key"), put = @CachePut(cacheNames = "a", key = "'last'"))
+        @Caching(
+                cacheable = @Cacheable(cacheNames = "a", key = "#key"),
+                put = @CachePut(cacheNames = "a", key = "'last'"))
         public Object putting(String key, Callable<?> query) throws Exception {
             return query.call();
         }
 
-        @Caching(cacheable = @Cacheable(cacheNames = "a", key = "#key"), evict = @CacheEvict(cacheNames = "a", key = "#key"))
+        @Caching(
+                cacheable = @Cacheable(cacheNames = "a", key = "#key"),
+                evict = @CacheEvict(cacheNames = "a", key = "#key"))
         public Object evicting(String key, Callable<?> query) throws Exception {
             return query.call();
         }
@@ -143,11 +149,18 @@ class PlainCacheableIT {
 
     /** Waits until each caller runs a held query or waits in the cache. */
     private void awaitCallers(int callers, ConfigurableApplicationContext... instances) {
-        await().atMost(Duration.ofSeconds(50)).until(() -> queries.get() > 0 && callers == queries.get()
-                + Stream.of(instances)
-                        .flatMap(app -> app.getBean(SimpleMeterRegistry.class).find("redtier.cache.reads.waiting").gauges().stream())
-                        .mapToDouble(Gauge::value)
-                        .sum());
+        await().atMost(Duration.ofSeconds(50))
+                .until(() -> queries.get() > 0
+                        && callers
+                                == queries.get()
+                                        + Stream.of(instances)
+                                                .flatMap(app -> app
+                                                        .getBean(SimpleMeterRegistry.class)
+                                                        .find("redtier.cache.reads.waiting")
+                                                        .gauges()
+                                                        .stream())
+                                                .mapToDouble(Gauge::value)
+                                                .sum());
     }
 
     private static void assertResults(List<Future<Object>> calls, Object expected) throws Exception {
@@ -160,9 +173,11 @@ class PlainCacheableIT {
     void twoHundredCallersInTwoInstancesCauseOneQuery() throws Exception {
         List<Future<Object>> calls = Stream.of(one, other)
                 .flatMap(rows -> call(100, () -> {
-                    Thread caller = Thread.currentThread();
-                    return rows.plain("hot", held(() -> caller.equals(Thread.currentThread()) ? "row" : "other thread"));
-                }).stream())
+                            Thread caller = Thread.currentThread();
+                            return rows.plain(
+                                    "hot", held(() -> caller.equals(Thread.currentThread()) ? "row" : "other thread"));
+                        })
+                        .stream())
                 .toList();
         awaitCallers(200, first, second);
         answer.complete(null);
@@ -200,7 +215,8 @@ class PlainCacheableIT {
 
     @Test
     void aCallThatStoresNothingReleasesItsLease() throws Exception {
-        assertThatThrownBy(() -> one.plain("released", Optional.empty()::orElseThrow)).hasMessage("No value present");
+        assertThatThrownBy(() -> one.plain("released", Optional.empty()::orElseThrow))
+                .hasMessage("No value present");
         assertThat(other.plain("released", () -> "private")).isEqualTo("private");
         assertThat(one.plain("released", () -> null)).isNull();
         assertThat(other.plain("released", () -> "row")).isEqualTo("row");
@@ -249,7 +265,8 @@ class PlainCacheableIT {
 
     @Test
     void nestedCallsWaitNeitherForThemselvesNorForEachOther() throws Exception {
-        assertThat(one.plain("self", () -> one.synced("self", () -> one.plain("self", () -> "row")))).isEqualTo("row");
+        assertThat(one.plain("self", () -> one.synced("self", () -> one.plain("self", () -> "row"))))
+                .isEqualTo("row");
 
         Callable<Object> both = together(2, () -> null);
         List<Future<Object>> calls = Stream.of(List.of("left", "right"), List.of("right", "left"))

@@ -128,10 +128,14 @@ class PlainCacheablePoliciesIT {
         storeExpiring("nested");
         prices.stale("nested", () -> "old");
         age();
-        assertThat(prices.ahead("nested", () -> prices.ahead("nested", () -> "new"))).isEqualTo("new");
-        assertThat(prices.stale("nested", () -> prices.synced("nested", () -> "new"))).hasValue("new");
+        assertThat(prices.ahead("nested", () -> prices.ahead("nested", () -> "new")))
+                .isEqualTo("new");
+        assertThat(prices.stale("nested", () -> prices.synced("nested", () -> "new")))
+                .hasValue("new");
         age();
-        assertThat(prices.synced("nested", () -> prices.stale("nested", () -> "newer").orElseThrow())).isEqualTo("newer");
+        assertThat(prices.synced(
+                        "nested", () -> prices.stale("nested", () -> "newer").orElseThrow()))
+                .isEqualTo("newer");
     }
 
     @Test

@@ -90,7 +90,9 @@ record ProviderApp(ConfigurableApplicationContext context, ListAppender<ILogging
         JedisConnectionFactory connections(@Value("${provider.port}") int port) {
             return new JedisConnectionFactory(
                     new RedisStandaloneConfiguration("127.0.0.1", port),
-                    JedisClientConfiguration.builder().readTimeout(Duration.ofSeconds(30)).build());
+                    JedisClientConfiguration.builder()
+                            .readTimeout(Duration.ofSeconds(30))
+                            .build());
         }
     }
 

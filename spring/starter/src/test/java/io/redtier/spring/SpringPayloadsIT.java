@@ -1,6 +1,7 @@
 package io.redtier.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Redtier;
@@ -29,9 +30,11 @@ class SpringPayloadsIT {
             Queue<RawJson> raw = app.getBean(Redtier.class).queue("jobs", RawJson.class);
 
             for (String name : List.of("orderId", "order_id")) {
-                assertThat(orders.job(raw.add(json(name)).id()).orElseThrow().payload()).isEqualTo(new Order("A"));
+                assertThat(orders.job(raw.add(json(name)).id()).orElseThrow().payload())
+                        .isEqualTo(new Order("A"));
             }
-            assertThat(raw.job(orders.add(new Order("A")).id()).orElseThrow().payload()).isEqualTo(json(written));
+            assertThat(raw.job(orders.add(new Order("A")).id()).orElseThrow().payload())
+                    .isEqualTo(json(written));
         }
     }
 

@@ -49,7 +49,9 @@ class UntrustedProxiesIT {
             HttpClient proxy = HttpClient.newHttpClient();
             for (String client : List.of("198.51.100.7", "198.51.100.8")) {
                 proxy.send(
-                        HttpRequest.newBuilder(uri).header("X-Forwarded-For", client).build(),
+                        HttpRequest.newBuilder(uri)
+                                .header("X-Forwarded-For", client)
+                                .build(),
                         HttpResponse.BodyHandlers.discarding());
             }
 

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.redis;
 
-import redis.clients.jedis.Protocol;
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** The fence of an isolated primary, with the real scripts, Redis nodes and sentinels. Frozen pods are unreachable. */

@@ -25,7 +25,8 @@ class RedtierProcessor {
     AdditionalBeanBuildItem beans() {
         return AdditionalBeanBuildItem.builder()
                 .setUnremovable()
-                .addBeanClasses(RedtierProducer.class, RedtierSettings.class, PolicyChanges.class, SmallRyePropagation.class)
+                .addBeanClasses(
+                        RedtierProducer.class, RedtierSettings.class, PolicyChanges.class, SmallRyePropagation.class)
                 .build();
     }
 

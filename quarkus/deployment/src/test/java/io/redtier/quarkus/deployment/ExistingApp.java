@@ -185,7 +185,8 @@ public final class ExistingApp {
 
         @Override
         public void customize(ObjectMapper mapper) {
-            mapper.addMixIn(Money.class, MoneyMixIn.class).setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+            mapper.addMixIn(Money.class, MoneyMixIn.class)
+                    .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         }
     }
 }

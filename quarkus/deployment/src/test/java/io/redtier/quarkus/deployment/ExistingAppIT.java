@@ -133,7 +133,9 @@ class ExistingAppIT {
     @Test
     @ActivateRequestContext
     void aBlockingRefreshGetsOnlyTheTenant() {
-        assertContexts(() -> redtier.cache("refreshed", String.class).get("blocking", key -> ExistingApp.context()).value());
+        assertContexts(() -> redtier.cache("refreshed", String.class)
+                .get("blocking", key -> ExistingApp.context())
+                .value());
     }
 
     @Test
@@ -149,7 +151,8 @@ class ExistingAppIT {
     @Test
     @ActivateRequestContext
     void theRefreshOfAUniMethodGetsOnlyTheTenant() {
-        assertContexts(() -> catalog.refreshed("uni", ExistingApp::context).await().atMost(TIMEOUT));
+        assertContexts(
+                () -> catalog.refreshed("uni", ExistingApp::context).await().atMost(TIMEOUT));
     }
 
     @Test
@@ -160,11 +163,13 @@ class ExistingAppIT {
     private static void assertContexts(Supplier<String> read) {
         ExistingApp.TENANT.set("acme");
         try {
-            awaitRefresh(() -> QuarkusTransaction.requiringNew().call(() -> {
-                String value = read.get();
-                assertThat(ExistingApp.context()).isEqualTo("acme request transaction");
-                return value;
-            }), "acme");
+            awaitRefresh(
+                    () -> QuarkusTransaction.requiringNew().call(() -> {
+                        String value = read.get();
+                        assertThat(ExistingApp.context()).isEqualTo("acme request transaction");
+                        return value;
+                    }),
+                    "acme");
         } finally {
             ExistingApp.TENANT.remove();
         }
@@ -173,7 +178,9 @@ class ExistingAppIT {
     /** Waits for a value that was loaded without the request scope, which the load after a miss has. */
     private static void awaitRefresh(Supplier<String> read, String expected) {
         assertThat(read.get()).startsWith(expected + " request");
-        assertThat(await().pollInSameThread().atMost(TIMEOUT).until(read::get, value -> !value.startsWith(expected + " request")))
+        assertThat(await().pollInSameThread()
+                        .atMost(TIMEOUT)
+                        .until(read::get, value -> !value.startsWith(expected + " request")))
                 .isEqualTo(expected);
     }
 

@@ -53,7 +53,8 @@ record TestRedtierContextCustomizer(String policies, String namespace, String wo
 
     private InMemoryRedtier start(ConfigurableApplicationContext context) {
         return InMemoryRedtier.start(
-                document(context.getEnvironment()), builder -> BuilderSettings.apply(builder, context.getBeanFactory()));
+                document(context.getEnvironment()),
+                builder -> BuilderSettings.apply(builder, context.getBeanFactory()));
     }
 
     /** As in production, a policy document replaces the policies in the properties. */

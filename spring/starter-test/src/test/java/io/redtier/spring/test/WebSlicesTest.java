@@ -92,14 +92,17 @@ class WebSlicesTest {
         WebTestClient client() {
             return context instanceof WebApplicationContext servlet
                     ? MockMvcWebTestClient.bindToApplicationContext(servlet)
-                            .filters(context.getBeansOfType(Filter.class).values().toArray(Filter[]::new))
+                            .filters(context.getBeansOfType(Filter.class)
+                                    .values()
+                                    .toArray(Filter[]::new))
                             .build()
                     : WebTestClient.bindToApplicationContext(context).build();
         }
 
         @Test
         void theFilterAndTheAnnotationLimitRequests() {
-            WebTestClient client = client().mutate().responseTimeout(Duration.ofMinutes(1)).build();
+            WebTestClient client =
+                    client().mutate().responseTimeout(Duration.ofMinutes(1)).build();
             for (String path : List.of("/search", "/export")) {
                 client.get().uri(path).exchange().expectStatus().isOk();
                 client.get().uri(path).exchange().expectStatus().isEqualTo(429);
@@ -115,7 +118,8 @@ class WebSlicesTest {
 
         @Test
         void customizersApply() {
-            await().untilAsserted(() -> assertThat(context.getBean(Shop.class).documents).hasSize(1));
+            await().untilAsserted(() ->
+                    assertThat(context.getBean(Shop.class).documents).hasSize(1));
         }
 
         @Test
@@ -148,6 +152,7 @@ class WebSlicesTest {
         @AutoConfigureCache
         class Uncached {}
 
-        assertThat(new SliceCaches().createContextCustomizer(Uncached.class, List.of())).isNull();
+        assertThat(new SliceCaches().createContextCustomizer(Uncached.class, List.of()))
+                .isNull();
     }
 }

@@ -70,7 +70,9 @@ enum CacheProvider {
 
     private boolean hasProperty(ConfigurableApplicationContext application) {
         try {
-            return properties.stream().map(application.getEnvironment()::getProperty).anyMatch(StringUtils::hasText);
+            return properties.stream()
+                    .map(application.getEnvironment()::getProperty)
+                    .anyMatch(StringUtils::hasText);
         } catch (IllegalArgumentException unresolvedPlaceholder) {
             return true;
         }

@@ -34,7 +34,8 @@ final class CachedCall extends PolicyCache {
     @Override
     public ValueWrapper get(Object key) {
         Object own = SpringKeys.of(key);
-        return remembered(call(() -> isProtected ? objects().readProtected(own) : objects().read(own)));
+        return remembered(call(
+                () -> isProtected ? objects().readProtected(own) : objects().read(own)));
     }
 
     void setProtected(boolean isProtected) {

@@ -113,7 +113,8 @@ final class FallbackProvider implements SmartInitializingSingleton, DisposableBe
         }
         Set<String> names = AnnotatedCaches.namesIn(application.getBeanFactory());
         redtier.document()
-                .ifPresent(document -> names.removeIf(name -> document.caches().containsKey(KeySchema.cacheName(name))));
+                .ifPresent(
+                        document -> names.removeIf(name -> document.caches().containsKey(KeySchema.cacheName(name))));
         if (!names.isEmpty()) {
             LOG.warn(
                     "the caches {} have neither a policy nor a configured provider, so every call runs the method."

@@ -59,7 +59,8 @@ final class ProviderCache {
         Cache cache = hasPolicy() ? null : source.get();
         return cache == null
                 ? null
-                : new ProviderCall(this, version, undecorated(cache), deferredWrites || MethodCaches.defersWrites(cache));
+                : new ProviderCall(
+                        this, version, undecorated(cache), deferredWrites || MethodCaches.defersWrites(cache));
     }
 
     private static Cache undecorated(Cache cache) {

@@ -64,7 +64,8 @@ public class RedtierCacheAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(CacheManager.class)
         @Conditional(JCacheConditions.WithoutJCache.class)
-        RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
+        RedtierCacheManager redtierCacheManager(
+                Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
             return provider.newManager(redtier, properties.transactionAware());
         }
 

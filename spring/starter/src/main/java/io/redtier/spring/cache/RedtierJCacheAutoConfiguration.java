@@ -23,7 +23,8 @@ public class RedtierJCacheAutoConfiguration {
     @Bean
     @Primary
     @Conditional(JCacheConditions.AfterJCache.class)
-    RedtierCacheManager redtierCacheManager(Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
+    RedtierCacheManager redtierCacheManager(
+            Redtier redtier, RedtierCacheProperties properties, FallbackProvider provider) {
         return provider.newManager(redtier, properties.transactionAware());
     }
 }

@@ -99,7 +99,9 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
         }
         return new Tags(
                 stored == null ? null : parse(method, stored, named -> TagTemplates.parse(stored.value(), named)),
-                invalidated == null ? null : parse(method, invalidated, named -> TagTemplates.parse(invalidated.value(), named)),
+                invalidated == null
+                        ? null
+                        : parse(method, invalidated, named -> TagTemplates.parse(invalidated.value(), named)),
                 ttl == null ? null : parse(method, ttl, named -> TtlExpression.parse(ttl.value(), named)));
     }
 
@@ -108,7 +110,8 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
             return parser.apply(DeclaredMethods.of(method, annotation.annotationType()));
         } catch (IllegalArgumentException invalid) {
             try {
-                // Versions before 1.3.0 checked a proxy's erased types, and so accepted properties of an element's subclass.
+                // Versions before 1.3.0 checked a proxy's erased types, and so accepted properties of an element's
+                // subclass.
                 return parser.apply(method);
             } catch (IllegalArgumentException alsoInvalid) {
                 throw invalid;

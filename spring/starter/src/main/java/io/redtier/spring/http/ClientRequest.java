@@ -64,7 +64,8 @@ public record ClientRequest(
 
     private String client(List<Network> proxies, UntrustedProxies untrusted) {
         return Network.address(peer)
-                .map(address -> untrusted.clientOf(address, headers.apply("X-Forwarded-For"), proxies)
+                .map(address -> untrusted
+                        .clientOf(address, headers.apply("X-Forwarded-For"), proxies)
                         .getHostAddress())
                 .orElse(peer);
     }

@@ -57,13 +57,16 @@ public class RedtierJsonAutoConfiguration {
         private Object lookUp() {
             ClassLoader loader = context.getClassLoader();
             Object jackson3 = ClassUtils.isPresent(JACKSON_3, loader)
-                    ? context.getBeanProvider(ClassUtils.resolveClassName(JACKSON_3, loader)).getIfUnique()
+                    ? context.getBeanProvider(ClassUtils.resolveClassName(JACKSON_3, loader))
+                            .getIfUnique()
                     : null;
             if (jackson3 != null) {
                 return jackson3;
             }
             ObjectMapper jackson2 = context.getBeanProvider(ObjectMapper.class).getIfUnique();
-            return jackson2 != null && JsonFactory.FORMAT_NAME_JSON.equals(jackson2.getFactory().getFormatName())
+            return jackson2 != null
+                            && JsonFactory.FORMAT_NAME_JSON.equals(
+                                    jackson2.getFactory().getFormatName())
                     ? jackson2
                     : null;
         }

@@ -9,4 +9,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param writeWithApplicationMapper Whether the application's JSON mapper writes jobs, their results and write-behind changes. Versions before 1.3.0 and other consumers may not read that JSON.
  */
 @ConfigurationProperties("redtier.payloads")
-public record RedtierPayloadProperties(@DefaultValue("false") boolean writeWithApplicationMapper) {}
+public record RedtierPayloadProperties(
+        @DefaultValue("false") boolean writeWithApplicationMapper) {}

@@ -67,7 +67,9 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
         }
         return Optional.of(new Guard(
                 limit,
-                limit == null ? null : KeyExpression.of(limit.key(), DeclaredMethods.of(method, RateLimited.class), beans),
+                limit == null
+                        ? null
+                        : KeyExpression.of(limit.key(), DeclaredMethods.of(method, RateLimited.class), beans),
                 lock,
                 lock == null ? null : KeyExpression.of(lock.key(), DeclaredMethods.of(method, Locked.class), beans),
                 lock == null ? () -> null : schedule(method, target)));

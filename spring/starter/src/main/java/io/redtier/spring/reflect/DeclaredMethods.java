@@ -26,7 +26,8 @@ public final class DeclaredMethods {
         Object source = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
                 .get(annotation)
                 .getSource();
-        return BridgeMethodResolver.findBridgedMethod(source instanceof Method annotated ? annotated : inInterface(method));
+        return BridgeMethodResolver.findBridgedMethod(
+                source instanceof Method annotated ? annotated : inInterface(method));
     }
 
     /** Returns whether a method is the {@code equals}, {@code hashCode} or {@code toString} that every JDK proxy declares. */

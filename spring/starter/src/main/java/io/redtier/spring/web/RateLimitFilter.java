@@ -42,7 +42,8 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitFilter(RateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
+    RateLimitFilter(
+            RateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.untrusted = untrusted;

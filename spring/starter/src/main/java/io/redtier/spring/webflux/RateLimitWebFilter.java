@@ -38,7 +38,12 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
-    RateLimitWebFilter(AsyncRateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
+    RateLimitWebFilter(
+            AsyncRateLimiter limiter,
+            List<Network> proxies,
+            UntrustedProxies untrusted,
+            ProbeEndpoints probes,
+            int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.untrusted = untrusted;

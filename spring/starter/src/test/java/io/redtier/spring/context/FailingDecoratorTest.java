@@ -31,7 +31,8 @@ class FailingDecoratorTest {
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
     void theOtherDecoratorsStillApplyAndARefreshIsSkipped(boolean failsInCaller, boolean isFirst) {
-        TaskDecorator failing = task -> failsInCaller ? noRequest() : () -> noRequest().run();
+        TaskDecorator failing =
+                task -> failsInCaller ? noRequest() : () -> noRequest().run();
         TaskDecorator tenant = FailingDecoratorTest::withTenant;
         StaticListableBeanFactory beans = new StaticListableBeanFactory();
         beans.addBean("first", isFirst ? failing : tenant);
