@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Formation;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
@@ -17,7 +18,6 @@ import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sharding.Slots;
-import io.redtier.operator.rediscluster.status.ClusterConditions;
 import io.redtier.runtime.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,7 +153,7 @@ public final class AutoRecovery {
         RedisClusterStatus status = cluster.getStatus();
         return status != null
                 && !isSuspended(cluster)
-                && (!ClusterConditions.isForming(status)
+                && (!Formation.isUnderWay(status)
                         || Stream.ofNullable(status.getPendingApprovals())
                                 .flatMap(List::stream)
                                 .anyMatch(offer -> request.isTaken(offer.getId())));

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
+import io.redtier.operator.rediscluster.model.StoppedPods;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.Data;
@@ -11,7 +12,6 @@ import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardNode.Vitals;
 import io.redtier.operator.rediscluster.sharding.ShardsView;
-import io.redtier.operator.rediscluster.sharding.StoppedPods;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.ConnectException;

@@ -138,7 +138,7 @@ public record ShardNode(
                         && other.isConnectedTo(id));
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return node.state() == State.STOPPED;
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param nodes one entry for every data pod that is wanted or exists, in order of their ordinals
  * @param blocked slots whose migration was refused
- * @param overdue the names of the pods that have not started within their grace period; see {@link StoppedPods}
+ * @param overdue the names of the pods that have not started within their grace period
  */
 public record ShardsView(List<ShardNode> nodes, BlockedSlots blocked, Set<String> overdue) {
 

@@ -16,6 +16,7 @@ import io.redtier.operator.rediscluster.model.ApprovalOffers;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.Formation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.FullOfClients;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -44,11 +45,8 @@ public final class ClusterConditions {
     }
 
     /** Whether the cluster has never been complete yet. A cluster that has been is ready again as soon as it serves. */
-    public static boolean isForming(RedisClusterStatus before) {
-        return Ready.TYPE
-                .findIn(before.getConditions())
-                .map(Ready.FORMING::matches)
-                .orElse(true);
+    static boolean isForming(RedisClusterStatus before) {
+        return Formation.isUnderWay(before);
     }
 
     static StatusCondition ready(RedisCluster cluster, ClusterState found, RedisClusterStatus before) {

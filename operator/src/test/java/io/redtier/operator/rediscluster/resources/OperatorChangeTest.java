@@ -135,7 +135,7 @@ class OperatorChangeTest {
         String inputs =
                 "mode server version image modules sentinel resources persistence config auth tls scheduling podTemplate serviceMesh";
         String others =
-                "shards replicas cluster memory autoscaling backup restoreFrom source maintenanceWindow access paused"
+                "shards replicas cluster memory autoscaling backup restoreFrom source maintenanceWindow access paused autoRecovery"
                         + " podDisruptionBudget networkPolicy externalAccess services replicaReads exporter monitoring commonMetadata";
 
         assertThat(Stream.of(RedisClusterSpec.class.getDeclaredFields())

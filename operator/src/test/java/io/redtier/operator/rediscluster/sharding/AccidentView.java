@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.StoppedPods;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.NodeIssue;

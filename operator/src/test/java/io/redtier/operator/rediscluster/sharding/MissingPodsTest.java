@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.operator.rediscluster.model.StoppedPods;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.NodeView.State;

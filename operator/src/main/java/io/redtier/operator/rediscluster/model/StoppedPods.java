@@ -1,6 +1,8 @@
-package io.redtier.operator.rediscluster.sharding;
+package io.redtier.operator.rediscluster.model;
 
 import io.redtier.operator.rediscluster.plan.NodeView.State;
+import io.redtier.operator.rediscluster.sharding.ShardNode;
+import io.redtier.operator.rediscluster.sharding.ShardsView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
