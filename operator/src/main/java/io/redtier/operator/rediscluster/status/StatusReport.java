@@ -172,14 +172,12 @@ public class StatusReport {
     }
 
     /** Nothing but what is to be written: a resource version in it would make a conflict out of every other change. */
-    private static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
+    static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
         RedisCluster fresh = new RedisCluster();
         fresh.getMetadata().setName(cluster.getMetadata().getName());
         fresh.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
-        if (status.getSource() != null) {
-            // A successor of the same name must not inherit the start of a copy, or a promotion.
-            fresh.getMetadata().setUid(cluster.getMetadata().getUid());
-        }
+        // A successor of the same name must not inherit this status, with which it would skip its restore or its copy.
+        fresh.getMetadata().setUid(cluster.getMetadata().getUid());
         fresh.setStatus(status);
         return fresh;
     }
