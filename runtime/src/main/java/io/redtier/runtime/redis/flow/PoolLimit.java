@@ -19,6 +19,8 @@ final class PoolLimit {
     private static final int MAX_PRESSURE = 128;
     /** From this many calls per period, waking the waiting threads would cost noticeable CPU time. */
     private static final int BUSY_CALLS = 9000;
+    /** Only a call ends a period. If it comes this late, the period's load is outdated. */
+    private static final long OUTDATED_NANOS = 3 * PERIOD_NANOS;
 
     /** For each limit, the calls of this period that would have waited. */
     private final long[] waits = new long[LIMITS.length];
@@ -70,6 +72,10 @@ final class PoolLimit {
 
     /** Falling needs a margin, so that a steady load does not alternate between two limits. */
     private void endPeriod(long now) {
+        if (now - periodStart >= OUTDATED_NANOS) {
+            level = 0;
+            pressure = 0;
+        }
         while (level > 0
                 && calls < BUSY_CALLS / 2
                 && 2L * WAIT_COSTS[level - 1] * waits[level - 1] <= calls - waits[level - 1]) {

@@ -51,6 +51,24 @@ class PoolLimitTest {
     }
 
     @Test
+    void callsThatResumeLongAfterABurstStartWithTheLowestLimit() {
+        limit.record(true, 10_000, 0, 0, now);
+
+        limit.record(true, 1, 0, 0, now + 20 * PoolLimit.PERIOD_NANOS);
+
+        assertThat(limit.value()).isEqualTo(3);
+    }
+
+    @Test
+    void aShortPauseKeepsTheLimitOfABurst() {
+        limit.record(true, 10_000, 0, 0, now);
+
+        limit.record(true, 1, 0, 0, now + 2 * PoolLimit.PERIOD_NANOS);
+
+        assertThat(limit.value()).isEqualTo(Integer.MAX_VALUE);
+    }
+
+    @Test
     void aLoadNearTheThresholdKeepsTheHigherLimit() {
         limit.raise();
         period(4, 3);
