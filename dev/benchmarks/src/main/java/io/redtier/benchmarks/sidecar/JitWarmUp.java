@@ -16,11 +16,15 @@ final class JitWarmUp {
 
     /** Sends each kind of request in turn, until the JIT compilers of the processes are nearly idle. */
     static void run(List<Long> pids, List<Operation> operations, Duration longest) {
+        run(pids, operations, THREADS, longest);
+    }
+
+    static void run(List<Long> pids, List<Operation> operations, int threads, Duration longest) {
         long start = System.nanoTime();
         double cores;
         do {
             long before = compilerMicros(pids);
-            operations.forEach(one -> Load.run(one, THREADS, PASS.dividedBy(operations.size())));
+            operations.forEach(one -> Load.run(one, threads, PASS.dividedBy(operations.size())));
             cores = (compilerMicros(pids) - before) * 1e3 / PASS.toNanos();
         } while (cores > IDLE_CORES && System.nanoTime() - start < longest.toNanos());
     }

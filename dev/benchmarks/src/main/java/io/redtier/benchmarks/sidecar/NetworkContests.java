@@ -114,21 +114,15 @@ public final class NetworkContests implements AutoCloseable {
         sharedLimit(new Contest("sidecar-shared-limit", 32), redis, turns);
         compare(new Contest("sidecar-cached-nginx", 32), CACHED, turns);
         apply(SidecarPolicies.document(redis, Map.of()));
-        for (Server sidecar : sidecars.values()) {
-            Load.run(requests(sidecar, Servers.UNLIMITED), 32, warmUp.dividedBy(6));
-        }
         compare(new Contest("sidecar-near-cached-unlimited-nginx", 32), Servers.UNLIMITED, turns);
     }
 
     /** Measures with 256 connections. Call this after {@link #onLoopback}. */
     public void across(Link link) throws IOException {
         apply(PeerContests.document(link.redis()));
-        for (Server sidecar : sidecars.values()) {
-            Load.run(requests(sidecar, LIMITED), 256, effort.warmUp().multipliedBy(10));
-        }
         // Longer turns, because each starts 256 threads.
-        Effort turns = new Effort(
-                effort.warmUp(), effort.whenWarm().rounds(), effort.slice().multipliedBy(2));
+        Effort turns =
+                new Effort(effort.warmUp(), effort.rounds(), effort.slice().multipliedBy(2));
         long before = CpuTimes.of(link.pid());
         long start = System.nanoTime();
         sharedLimit(new Contest("network-sidecar-shared-limit", 256), link.redis(), turns);
@@ -162,7 +156,11 @@ public final class NetworkContests implements AutoCloseable {
 
     private void run(Contest contest, String path, Effort turns) throws IOException {
         for (Map.Entry<String, Server> sidecar : sidecars.entrySet()) {
-            contest.with(sidecar.getKey(), requests(sidecar.getValue(), path));
+            Operation requests = requests(sidecar.getValue(), path);
+            // New policies and more connections make the JIT compile again.
+            Duration longest = effort.warmUp().multipliedBy(50);
+            JitWarmUp.run(List.of(sidecar.getValue().pid()), List.of(requests), contest.threads(), longest);
+            contest.with(sidecar.getKey(), requests);
         }
         report.addAll(contest.run(turns), SIDECAR, GOALS);
         closeConnections();
