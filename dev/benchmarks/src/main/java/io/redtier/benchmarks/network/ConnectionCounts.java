@@ -34,7 +34,6 @@ final class ConnectionCounts implements AutoCloseable {
     private static final int SHARDS = 3;
     private static final Duration AFTER_BURST = Duration.ofSeconds(55);
     private static final Duration STEADY = Duration.ofSeconds(5);
-    private static final Duration SETTLING = Duration.ofSeconds(7);
 
     private final Consumer<Figure> figures;
     private final Path directory;
@@ -109,7 +108,6 @@ final class ConnectionCounts implements AutoCloseable {
                     Figure.reported("connections in a burst: " + instance.name, (double) instance.connections(), ""));
         }
         burstEnd = System.nanoTime();
-        lightLoad(instances, SETTLING.toNanos());
     }
 
     /** Measures light load again, and stops the instances. */
