@@ -2,7 +2,6 @@ package io.redtier.operator.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -39,6 +38,7 @@ import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ReconcileFailures;
 import io.redtier.operator.status.ServerRefusal;
+import io.redtier.operator.status.StatusPatch;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import java.time.Clock;
@@ -135,14 +135,8 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
         if (status.equals(backup.getStatus())) {
             return UpdateControl.<RedisBackup>noUpdate().rescheduleAfter(LOOK_EVERY);
         }
-        RedisBackup fresh = new RedisBackup();
-        fresh.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(backup.getMetadata().getNamespace())
-                .withName(backup.getMetadata().getName())
-                .build());
-        fresh.setSpec(null);
-        fresh.setStatus(status);
-        return UpdateControl.patchStatus(fresh).rescheduleAfter(LOOK_EVERY);
+        return UpdateControl.patchStatus(StatusPatch.of(backup, new RedisBackup(), status))
+                .rescheduleAfter(LOOK_EVERY);
     }
 
     /** Stores the record once the backup has started, and again when it is over. */

@@ -1,7 +1,6 @@
 package io.redtier.operator.externalredis;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -27,6 +26,7 @@ import io.redtier.operator.apiclient.ResolvingEventSource;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ReconcileFailures;
+import io.redtier.operator.status.StatusPatch;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
@@ -119,14 +119,8 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
         if (status.equals(external.getStatus())) {
             return UpdateControl.<ExternalRedis>noUpdate().rescheduleAfter(again);
         }
-        ExternalRedis fresh = new ExternalRedis();
-        fresh.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(external.getMetadata().getNamespace())
-                .withName(external.getMetadata().getName())
-                .build());
-        fresh.setSpec(null);
-        fresh.setStatus(status);
-        return UpdateControl.patchStatus(fresh).rescheduleAfter(again);
+        return UpdateControl.patchStatus(StatusPatch.of(external, new ExternalRedis(), status))
+                .rescheduleAfter(again);
     }
 
     static ExternalAccess access(KubernetesClient client, ExternalRedis external) {

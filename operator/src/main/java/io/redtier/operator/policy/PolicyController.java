@@ -1,7 +1,6 @@
 package io.redtier.operator.policy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -15,6 +14,7 @@ import io.redtier.operator.policy.queues.QueueMonitor;
 import io.redtier.operator.policy.status.PolicyProblemMetrics;
 import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.status.StatusPatch;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /** What the reconcilers of both kinds of policy have in common. Thread-safe. */
@@ -55,15 +55,7 @@ public class PolicyController {
     <P extends CustomResource<?, PolicyStatus>> UpdateControl<P> reconcile(PolicyKind kind, P policy, P fresh) {
         PolicyReconciliation.Outcome outcome = reconciliation.reconcile(kind, policy, policy.getStatus());
         UpdateControl<P> update = outcome.status()
-                .map(status -> {
-                    fresh.setMetadata(new ObjectMetaBuilder()
-                            .withNamespace(policy.getMetadata().getNamespace())
-                            .withName(policy.getMetadata().getName())
-                            .build());
-                    fresh.setSpec(null);
-                    fresh.setStatus(status);
-                    return UpdateControl.patchStatus(fresh);
-                })
+                .map(status -> UpdateControl.patchStatus(StatusPatch.of(policy, fresh, status)))
                 .orElseGet(UpdateControl::noUpdate);
         outcome.again().ifPresent(update::rescheduleAfter);
         return update;

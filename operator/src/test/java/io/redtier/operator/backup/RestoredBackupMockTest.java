@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupStatus;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Test;
 class RestoredBackupMockTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** A backup with this annotation is replaced just before the operator writes its status. */
+    private static final String REPLACE = "example.com/replace";
 
     private static EmbeddedCluster kubernetes;
     private static KubernetesClient client;
@@ -59,7 +63,18 @@ class RestoredBackupMockTest {
                         new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
                         new EventRecorder(client, clock, settings.operator()),
                         clock,
-                        new NamespaceShares(32)),
+                        new NamespaceShares(32)) {
+                    @Override
+                    public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
+                        UpdateControl<RedisBackup> update = super.reconcile(backup, context);
+                        if (backup.getMetadata().getAnnotations().containsKey(REPLACE)) {
+                            client.resource(backup).delete();
+                            client.resource(manifest(backup.getMetadata().getName(), Map.of(), Map.of()))
+                                    .create();
+                        }
+                        return update;
+                    }
+                },
                 // The test writes results as a change of the status, which the controller must notice.
                 controller -> controller.withGenerationAware(false));
         operator.start();
@@ -99,6 +114,14 @@ class RestoredBackupMockTest {
         assertThat(copied.getStatus().getPhase()).isEqualTo(BackupPhase.Pending);
     }
 
+    @Test
+    void aSuccessorOfTheSameNameDoesNotInheritTheResult() {
+        RedisBackup successor = create("replaced", Map.of(REPLACE, "true"), Map.of("velero.io/restore-name", "shop"));
+
+        assertThat(successor.getMetadata().getAnnotations()).doesNotContainKey(REPLACE);
+        assertThat(successor.getStatus().getPhase()).isEqualTo(BackupPhase.Pending);
+    }
+
     /** Returns a backup that has succeeded, once the operator has recorded its result. */
     private static RedisBackup succeed(String name) {
         RedisBackup backup = create(name, Map.of(), Map.of());
@@ -116,8 +139,7 @@ class RestoredBackupMockTest {
                         found -> !found.getMetadata().getAnnotations().isEmpty());
     }
 
-    /** Returns the backup once it has a status. */
-    private static RedisBackup create(String name, Map<String, String> annotations, Map<String, String> labels) {
+    private static RedisBackup manifest(String name, Map<String, String> annotations, Map<String, String> labels) {
         RedisBackup backup = Backups.byHand(name, "2026-12-01T00:00:00Z");
         backup.setStatus(null);
         backup.setMetadata(new ObjectMetaBuilder()
@@ -126,9 +148,17 @@ class RestoredBackupMockTest {
                 .withAnnotations(annotations)
                 .withLabels(labels)
                 .build());
+        return backup;
+    }
+
+    /** Returns the backup once it has a status. */
+    private static RedisBackup create(String name, Map<String, String> annotations, Map<String, String> labels) {
+        RedisBackup backup = manifest(name, annotations, labels);
         client.resource(backup).create();
         return await(name + " has a status")
                 .atMost(PATIENCE)
-                .until(() -> client.resource(backup).get(), found -> Objects.nonNull(found.getStatus()));
+                .until(
+                        () -> client.resource(backup).get(),
+                        found -> found != null && Objects.nonNull(found.getStatus()));
     }
 }

@@ -17,6 +17,7 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.LabelRole;
 import io.redtier.operator.rediscluster.sharding.ShardStep.LabelShard;
+import io.redtier.operator.status.StatusPatch;
 import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.LatestUsage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -173,12 +174,6 @@ public class StatusReport {
 
     /** Nothing but what is to be written: a resource version in it would make a conflict out of every other change. */
     static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
-        RedisCluster fresh = new RedisCluster();
-        fresh.getMetadata().setName(cluster.getMetadata().getName());
-        fresh.getMetadata().setNamespace(cluster.getMetadata().getNamespace());
-        // A successor of the same name must not inherit this status, with which it would skip its restore or its copy.
-        fresh.getMetadata().setUid(cluster.getMetadata().getUid());
-        fresh.setStatus(status);
-        return fresh;
+        return StatusPatch.of(cluster, new RedisCluster(), status);
     }
 }
