@@ -27,7 +27,7 @@ install_chart() {
   await_operators "$2"
 }
 
-# The command of docs/install.md.
+# The command of docs/upgrade.md.
 upgrade_operator() {
   did "helm upgrade --reuse-values" in_system helm upgrade redtier "$ROOT/helm/redtier" --reuse-values --wait --timeout 5m
   await_operators "$(product_version)"
