@@ -52,6 +52,8 @@ nav:
       - add-redtier.md
       - framework-caches.md
       - sidecar.md
+      - response-caching.md
+      - sidecar-capacity.md
       - local-api.md
       - advice.md
       - traffic-peak.md
@@ -71,6 +73,14 @@ nav:
           - api-externalredis.md
           - api-cachepolicy.md
           - api-ratelimitpolicy.md
+      - Mechanisms and rare cases:
+          - install-reference.md
+          - upgrade-reference.md
+          - resilience-reference.md
+          - storage-reference.md
+          - caches-reference.md
+          - locks-and-queues-reference.md
+          - sidecar-reference.md
       - runtime.md
       - Javadoc: javadoc/index.html
       - kubectl.md

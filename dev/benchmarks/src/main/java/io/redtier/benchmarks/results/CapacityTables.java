@@ -100,7 +100,7 @@ final class CapacityTables {
                         "Remedy",
                         "CPU time with it",
                         "Ceiling with it")
-                + ceilingRow(HotSpot.KEY, "A read of one popular key", "[`nearCache`](caches.md#near-cache)")
+                + ceilingRow(HotSpot.KEY, "A read of one popular key", "[`nearCache`](caches-reference.md#near-cache)")
                 + ceilingRow(
                         HotSpot.LIMIT,
                         "A decision of one limit for all users",

@@ -32,7 +32,7 @@ final class WriteLedger {
         boolean reported;
 
         /**
-         * Whether its primary lost it in a crash, and no primary has held it since. According to docs/resilience.md, no Event
+         * Whether its primary lost it in a crash, and no primary has held it since. According to docs/resilience-reference.md, no Event
          * reports that "the last writes of a primary that crashed are lost".
          */
         boolean lostInCrash;
@@ -95,7 +95,7 @@ final class WriteLedger {
         return version == write.version;
     }
 
-    /** Keys that were migrated to {@code target} can be lost until its replicas have them, as docs/resilience.md says. */
+    /** Keys that were migrated to {@code target} can be lost until its replicas have them, as docs/resilience-reference.md says. */
     void migratedTo(ModelCluster model, ModelServer target, Slots slots) {
         surviving.stream()
                 .filter(write -> slots.contains(ModelCluster.SAMPLES[write.sample]) && holds(target, write))
