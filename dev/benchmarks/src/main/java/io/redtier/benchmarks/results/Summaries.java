@@ -12,6 +12,7 @@ final class Summaries {
     private static final double MEMORY_GOAL_MIB = 160;
 
     private static final String KILL = ": kill -9 of a primary, write pause (median of 10)";
+    private static final String SLOWEST_KILL = ": kill -9 of a primary, write pause (longest of 10)";
 
     private final Lookup results;
 
@@ -24,6 +25,7 @@ final class Summaries {
                 switch (name) {
                     case "headline" -> headline();
                     case "operator" -> operator();
+                    case "library" -> new ThroughputTables(results).library();
                     case "sidecar" -> sidecar();
                     case "rate-limit-service" -> rateLimitService();
                     case "redis" -> redis();
@@ -37,9 +39,18 @@ final class Summaries {
     }
 
     private String headline() {
-        return new HeadlineTable(results).render() + "\nAfter a primary is killed, writes pause for "
-                + pause("Sentinel" + KILL) + " in Sentinel mode, and for " + pause("Cluster" + KILL)
-                + " in Cluster mode.\n";
+        return header("Measurement", "Redtier", "Compared with the alternative")
+                + new ThroughputTables(results).headlineRows()
+                + row(
+                        "The sidecar's cost per pod",
+                        sidecarMemory() + " under full load",
+                        "Adds " + addedMedian("limited") + " to a direct request, and " + addedP99("limited")
+                                + " at p99")
+                + "\nAfter a primary's process is killed, writes pause for a median of " + pause("Sentinel" + KILL)
+                + " in Sentinel mode, and "
+                + pause("Cluster" + KILL) + " in Cluster mode. The longest pauses of ten were "
+                + pause("Sentinel" + SLOWEST_KILL) + " and " + pause("Cluster" + SLOWEST_KILL)
+                + ". A lost Kubernetes node [takes longer](docs/resilience.md).\n";
     }
 
     private String operator() {
@@ -67,29 +78,29 @@ final class Summaries {
     }
 
     private String sidecar() {
-        return header("What the sidecar does", "Requests per second", "Compared with nginx")
-                + sidecarRow("Applies a rate limit, and forwards the request to the app", "limited")
-                + sidecarRow("Applies a rate limit, and serves a cached response from Redis", "cached")
-                + sidecarRow("Applies a rate limit, and serves a response from its `nearCache`", "near-cached")
-                + sidecarRow("Serves a response from its `nearCache`, without a rate limit", "near-cached-unlimited")
+        return new ThroughputTables(results).sidecar()
                 + "\n"
-                + header("At half of that throughput", "Added latency, median", "Added latency, p99")
+                + header("At half of the maximum throughput", "Added latency, median", "Added latency, p99")
                 + latencyRow("Rate limit, and forwarding", "limited")
                 + latencyRow("Rate limit, and a cached response from Redis", "cached")
                 + "\nUnder full load, the sidecar's resident memory peaks at "
-                + mebibytes(MEMORY_GOAL_MIB / ratio("sidecar", "sidecar-memory / 160 MiB / 32")) + ".\n";
+                + sidecarMemory() + ".\n";
     }
 
-    private String sidecarRow(String label, String name) {
-        String key = "sidecar-" + name + "-nginx / nginx / 32";
-        return row(label, rate("sidecar", key), times("sidecar", key));
+    private String sidecarMemory() {
+        return mebibytes(MEMORY_GOAL_MIB / ratio("sidecar", "sidecar-memory / 160 MiB / 32"));
     }
 
     private String latencyRow(String label, String name) {
-        return row(
-                label,
-                rounded(1 / ratio("sidecar", "sidecar-" + name + "-added-p50 / 1 ms / 32"), 2) + " ms",
-                rounded(5 / ratio("sidecar", "sidecar-" + name + "-added-p99 / 5 ms / 32"), 2) + " ms");
+        return row(label, addedMedian(name), addedP99(name));
+    }
+
+    private String addedMedian(String name) {
+        return rounded(1 / ratio("sidecar", "sidecar-" + name + "-added-p50 / 1 ms / 32"), 2) + " ms";
+    }
+
+    private String addedP99(String name) {
+        return rounded(5 / ratio("sidecar", "sidecar-" + name + "-added-p99 / 5 ms / 32"), 2) + " ms";
     }
 
     private String rateLimitService() {
@@ -134,6 +145,10 @@ final class Summaries {
         return header("Event", "Sentinel mode, two replicas", "Cluster mode, three shards with one replica each")
                 + row("A primary's process is killed; median pause", pause("Sentinel" + KILL), pause("Cluster" + KILL))
                 + row(
+                        "The longest pause of ten such kills",
+                        pause("Sentinel" + SLOWEST_KILL),
+                        pause("Cluster" + SLOWEST_KILL))
+                + row(
                         "A rolling update replaces all pods; longest pause",
                         pause("Sentinel" + roll),
                         pause("Cluster" + roll))
@@ -152,7 +167,7 @@ final class Summaries {
     }
 
     private String times(String benchmark, String key) {
-        return HeadlineTable.factor(ratio(benchmark, key)) + " times";
+        return ThroughputTables.factor(ratio(benchmark, key)) + " times";
     }
 
     private String rate(String benchmark, String key) {

@@ -106,22 +106,18 @@ class PublishedResultsTest {
     }
 
     @Test
-    void headlineNamesTheClosestPeerAndShowsARangeWhereRunsDiffer() throws IOException {
+    void aRatioHasARangeOnlyWhereRunsDiffer() throws IOException {
         List<String> outputs = new ArrayList<>();
         for (double ratio : new double[] {1.13, 0.95, 1.1}) {
-            outputs.add(list(
-                    comparison("limiter-peers", "Bucket4j", 3, 1000),
-                    comparison("limiter-peers", "GET+SET script through Lettuce", ratio, 1000),
-                    comparison("network-limiter-peers", "Bucket4j", 2 + ratio, (int) (100 * ratio)),
-                    comparison("network-limiter-peers", "GET+SET script through Lettuce", 4, 100)));
+            outputs.add(list(comparison("varying", "peer", ratio, 100), comparison("steady", "peer", 2 + ratio, 100)));
         }
         publish("first", outputs.toArray(String[]::new));
         Lookup results =
                 new Lookup(Map.of("network", new ResultFiles(checkout).read().get("example")));
 
-        assertThat(new HeadlineTable(results).render())
-                .contains(
-                        "| 1,000/s; 0.95 to 1.13 times a minimal script through Lettuce | 95 to 110/s; 3.1 times Bucket4j |");
+        ThroughputTables tables = new ThroughputTables(results);
+        assertThat(tables.ratio("varying / peer / 64")).isEqualTo("1.10 times (0.95 to 1.13)");
+        assertThat(tables.ratio("steady / peer / 64")).isEqualTo("3.1 times");
     }
 
     private static String comparison(String name, String peer, double ratio, int rate) {
