@@ -98,12 +98,13 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
 
     @Override
     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
-        return share.run(
+        UpdateControl<RedisBackup> result = share.run(
                 backup,
                 context,
                 () -> ReconcileFailures.isReadable(backup, context, events)
                         ? reconcileNow(backup, context)
                         : UpdateControl.noUpdate());
+        return StatusPatch.finish(result, context);
     }
 
     @Override

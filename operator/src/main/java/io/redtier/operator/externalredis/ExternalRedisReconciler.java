@@ -87,12 +87,13 @@ public class ExternalRedisReconciler implements Reconciler<ExternalRedis> {
 
     @Override
     public UpdateControl<ExternalRedis> reconcile(ExternalRedis external, Context<ExternalRedis> context) {
-        return share.run(
+        UpdateControl<ExternalRedis> result = share.run(
                 external,
                 context,
                 () -> ReconcileFailures.isReadable(external, context, events)
                         ? reconcileNow(external, context)
                         : UpdateControl.noUpdate());
+        return StatusPatch.finish(result, context);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ReconcileFailures;
+import io.redtier.operator.status.StatusPatch;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
@@ -41,7 +42,9 @@ public class CachePolicyReconciler implements Reconciler<CachePolicy> {
 
     @Override
     public UpdateControl<CachePolicy> reconcile(CachePolicy policy, Context<CachePolicy> context) {
-        return share.run(policy, context, () -> controller.reconcile(PolicyKind.CACHE, policy, new CachePolicy()));
+        UpdateControl<CachePolicy> result =
+                share.run(policy, context, () -> controller.reconcile(PolicyKind.CACHE, policy, new CachePolicy()));
+        return StatusPatch.finish(result, context);
     }
 
     @Override

@@ -49,8 +49,7 @@ public class PolicyController {
     /**
      * Publishes the documents that a policy has a part in, and returns the write of its status if that has changed.
      *
-     * @param fresh a new object of the kind, for the status alone: one with a resourceVersion would be refused when
-     *     anything else has changed
+     * @param fresh a new object of the kind, for the status alone
      */
     <P extends CustomResource<?, PolicyStatus>> UpdateControl<P> reconcile(PolicyKind kind, P policy, P fresh) {
         PolicyReconciliation.Outcome outcome = reconciliation.reconcile(kind, policy, policy.getStatus());

@@ -12,6 +12,7 @@ import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.status.ReconcileFailures;
+import io.redtier.operator.status.StatusPatch;
 import io.redtier.operator.threads.ControllerShare;
 import io.redtier.operator.threads.NamespaceShares;
 import java.util.List;
@@ -41,8 +42,9 @@ public class RateLimitPolicyReconciler implements Reconciler<RateLimitPolicy> {
 
     @Override
     public UpdateControl<RateLimitPolicy> reconcile(RateLimitPolicy policy, Context<RateLimitPolicy> context) {
-        return share.run(
+        UpdateControl<RateLimitPolicy> result = share.run(
                 policy, context, () -> controller.reconcile(PolicyKind.RATE_LIMIT, policy, new RateLimitPolicy()));
+        return StatusPatch.finish(result, context);
     }
 
     @Override

@@ -31,6 +31,8 @@ import io.redtier.operator.rediscluster.resources.SentinelStatefulSet;
 import io.redtier.operator.rediscluster.resources.Services;
 import io.redtier.operator.rediscluster.resources.TlsSecrets;
 import io.redtier.operator.rediscluster.resources.UsersSecret;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.status.StatusPatch;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -192,7 +194,8 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
 
     @Override
     public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
-        return runner.run(steps, cluster, context);
+        UpdateControl<RedisCluster> result = runner.run(steps, cluster, context);
+        return StatusPatch.finish(result, context);
     }
 
     @Override
@@ -209,11 +212,11 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
     @Override
     public ErrorStatusUpdateControl<RedisCluster> updateErrorStatus(
             RedisCluster cluster, Context<RedisCluster> context, Exception e) {
-        return context.getRetryInfo()
+        context.getRetryInfo()
                 .filter(retry -> retry.getAttemptCount() >= 2)
                 .flatMap(retry -> runner.failed(cluster, context, e))
-                .map(ErrorStatusUpdateControl::patchStatus)
-                .orElseGet(ErrorStatusUpdateControl::defaultErrorProcessing);
+                .ifPresent(patch -> StatusReport.writeOutdated(patch, context));
+        return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
 
     @Override

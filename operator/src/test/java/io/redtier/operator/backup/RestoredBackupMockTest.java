@@ -5,8 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
@@ -18,11 +22,14 @@ import io.redtier.operator.policy.Settings;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.testredis.NeedsLinux;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class RestoredBackupMockTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** A backup with this annotation is replaced just before the operator writes its status. */
+    /** A backup with this annotation is replaced while the operator reconciles it. */
     private static final String REPLACE = "example.com/replace";
 
     private static EmbeddedCluster kubernetes;
@@ -66,13 +73,13 @@ class RestoredBackupMockTest {
                         new NamespaceShares(32)) {
                     @Override
                     public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
-                        UpdateControl<RedisBackup> update = super.reconcile(backup, context);
-                        if (backup.getMetadata().getAnnotations().containsKey(REPLACE)) {
-                            client.resource(backup).delete();
-                            client.resource(manifest(backup.getMetadata().getName(), Map.of(), Map.of()))
-                                    .create();
+                        if (!backup.getMetadata().getAnnotations().containsKey(REPLACE)) {
+                            return super.reconcile(backup, context);
                         }
-                        return update;
+                        client.resource(backup).delete();
+                        client.resource(manifest(backup.getMetadata().getName(), Map.of(), Map.of()))
+                                .create();
+                        return super.reconcile(backup, withStaleCache(context, backup));
                     }
                 },
                 // The test writes results as a change of the status, which the controller must notice.
@@ -116,10 +123,44 @@ class RestoredBackupMockTest {
 
     @Test
     void aSuccessorOfTheSameNameDoesNotInheritTheResult() {
-        RedisBackup successor = create("replaced", Map.of(REPLACE, "true"), Map.of("velero.io/restore-name", "shop"));
+        RedisBackup replaced = manifest("replaced", Map.of(REPLACE, "true"), Map.of("velero.io/restore-name", "shop"));
+        CompletableFuture<RedisBackup> firstWithStatus = new CompletableFuture<>();
+        Watcher<RedisBackup> watcher = new Watcher<>() {
+            @Override
+            public void eventReceived(Action action, RedisBackup backup) {
+                if (backup.getStatus() != null) {
+                    firstWithStatus.complete(backup);
+                }
+            }
 
+            @Override
+            public void onClose(WatcherException cause) {
+                firstWithStatus.completeExceptionally(cause);
+            }
+        };
+        Watch watch = client.resource(replaced).watch(watcher);
+        try (watch) {
+            client.resource(replaced).create();
+
+            assertThat(firstWithStatus).succeedsWithin(PATIENCE);
+        }
+        RedisBackup successor = firstWithStatus.join();
         assertThat(successor.getMetadata().getAnnotations()).doesNotContainKey(REPLACE);
         assertThat(successor.getStatus().getPhase()).isEqualTo(BackupPhase.Pending);
+    }
+
+    /** Returns a context whose informer has not yet seen that the backup is gone. */
+    @SuppressWarnings("unchecked")
+    private static Context<RedisBackup> withStaleCache(Context<RedisBackup> context, RedisBackup backup) {
+        Object cache = answering(IndexedResourceCache.class, context.getPrimaryCache(), "get", Optional.of(backup));
+        return (Context<RedisBackup>) answering(Context.class, context, "getPrimaryCache", cache);
+    }
+
+    private static Object answering(Class<?> type, Object real, String name, Object answer) {
+        return Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> method.getName().equals(name) ? answer : method.invoke(real, arguments));
     }
 
     /** Returns a backup that has succeeded, once the operator has recorded its result. */
@@ -157,8 +198,6 @@ class RestoredBackupMockTest {
         client.resource(backup).create();
         return await(name + " has a status")
                 .atMost(PATIENCE)
-                .until(
-                        () -> client.resource(backup).get(),
-                        found -> found != null && Objects.nonNull(found.getStatus()));
+                .until(() -> client.resource(backup).get(), found -> Objects.nonNull(found.getStatus()));
     }
 }

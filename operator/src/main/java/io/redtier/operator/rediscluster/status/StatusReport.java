@@ -96,8 +96,9 @@ public class StatusReport {
 
     private static void write(RedisCluster cluster, RedisClusterStatus status, Context<RedisCluster> context) {
         try {
-            context.resourceOperations().serverSideApplyPrimaryStatus(withStatusOnly(cluster, status));
-            cluster.setStatus(status);
+            if (StatusPatch.write(withStatusOnly(cluster, status), context)) {
+                cluster.setStatus(status);
+            }
         } catch (KubernetesClientException e) {
             LOG.infof("Could not write the observed state and the plan to the status yet: %s", e.getMessage());
         }
@@ -155,8 +156,13 @@ public class StatusReport {
 
     /** Marks the status as outdated, if it says that all is well. */
     public void reportOutdated(RedisCluster cluster, String why, Context<RedisCluster> context) {
+        outdated(cluster, why).ifPresent(patch -> writeOutdated(patch, context));
+    }
+
+    /** Writes a result of {@link #outdated}, and only logs a failure. */
+    public static void writeOutdated(RedisCluster patch, Context<RedisCluster> context) {
         try {
-            outdated(cluster, why).ifPresent(context.resourceOperations()::serverSideApplyPrimaryStatus);
+            StatusPatch.write(patch, context);
         } catch (KubernetesClientException e) {
             LOG.infof("Could not mark the status of a RedisCluster as stale yet: %s", e.getMessage());
         }
@@ -173,7 +179,7 @@ public class StatusReport {
     }
 
     /** Nothing but what is to be written: a resource version in it would make a conflict out of every other change. */
-    static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
+    private static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
         return StatusPatch.of(cluster, new RedisCluster(), status);
     }
 }
