@@ -52,7 +52,7 @@ class ManualManifestsTest {
     void aPolicyNeedsARedisThatThePageDefinesOrLinks() throws IOException {
         String policy = POLICY.formatted("guide", "locks: {stock: {lease: 10s}}");
 
-        assertThat(problems("", policy)).singleElement().asString().contains("docs/guide.md:7", "shop/shop");
+        assertThat(problems("", policy)).singleElement().asString().contains("manual/guide.md:7", "shop/shop");
         assertThat(problems(SHOP, policy)).isEmpty();
     }
 
@@ -139,6 +139,6 @@ class ManualManifestsTest {
     }
 
     private static List<String> problems(String text, String manifest) throws IOException {
-        return new ManualPage("docs/guide.md", text + "\n```yaml\n" + manifest + "```\n").problems();
+        return new ManualPage("manual/guide.md", text + "\n```yaml\n" + manifest + "```\n").problems();
     }
 }
