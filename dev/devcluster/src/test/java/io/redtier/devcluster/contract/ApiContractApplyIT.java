@@ -109,6 +109,20 @@ record ApiContractApplyIT(Api api) {
                 .refused(409, "Conflict");
     }
 
+    @Test
+    void onlyItsResourceVersionKeepsAStatusFromASuccessor() {
+        String path = WIDGETS + "/replaced";
+        String widget = "{apiVersion: test.redtier.io/v1, kind: Widget, metadata: {name: replaced";
+        JsonNode deleted = api.apply(path, "m", widget + "}}").ok().path("metadata");
+        api.delete(path).ok();
+        api.apply(path, "m", widget + "}}").ok();
+
+        String version = ", resourceVersion: " + deleted.path("resourceVersion");
+        api.apply(path + "/status", "m", widget + version + "}, status: {}}").refused(409, "Conflict");
+        String uid = ", uid: " + deleted.path("uid");
+        api.apply(path + "/status", "m", widget + uid + "}, status: {}}").ok();
+    }
+
     /** A case by HTTP. */
     private record Http(Api api, ApplyCases.Case row) implements ApplyCases.Subject {
 
