@@ -128,7 +128,8 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
             return UpdateControl.noUpdate();
         }
         RedisBackupStatus status = original.map(record -> restored(backup, record))
-                .or(() -> context.getSecondaryResource(Job.class).map(job -> follow(backup, job)))
+                .or(() -> context.getSecondaryResource(Job.class)
+                        .map(job -> job.hasOwnerReferenceFor(backup) ? follow(backup, job) : awaitRemoval(backup, job)))
                 .orElseGet(() -> begin(backup));
         if (isOver(status) && original.isEmpty()) {
             report(backup, status);
@@ -158,6 +159,16 @@ public class RedisBackupReconciler implements Reconciler<RedisBackup> {
                         BackupPhase.Failed,
                         Verified.RESULT_UNKNOWN.with(
                                 "this RedisBackup was restored without a result, and does not run again; create a new RedisBackup"));
+    }
+
+    /** The SDK finds Jobs by their owner's name, so it also finds that of a deleted backup. */
+    private RedisBackupStatus awaitRemoval(RedisBackup backup, Job job) {
+        return with(
+                backup.getStatus(),
+                backup,
+                BackupPhase.Pending,
+                Verified.JOB_REFUSED.with("the Job " + job.getMetadata().getName()
+                        + " belongs to a deleted RedisBackup of the same name; waiting until Kubernetes removes it"));
     }
 
     private static boolean isActive(Job job) {

@@ -80,6 +80,7 @@ public class PolicyReconciliation {
         Policy policy = watch.policy(id(kind, object));
         if (policy == null
                 || policy.metadata().deleted()
+                || !policy.metadata().uid().equals(object.getMetadata().getUid())
                 || policy.metadata().generation() < object.getMetadata().getGeneration()) {
             // The watch is a moment behind; when it hears of the change it asks for another look.
             return new Outcome(Optional.empty(), Optional.empty());

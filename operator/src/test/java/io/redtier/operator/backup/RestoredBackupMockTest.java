@@ -149,6 +149,38 @@ class RestoredBackupMockTest {
         assertThat(successor.getStatus().getPhase()).isEqualTo(BackupPhase.Pending);
     }
 
+    @Test
+    void aSuccessorWaitsUntilItsPredecessorsJobIsGone() {
+        RedisBackup backup = create("again", Map.of(), Map.of());
+        var job = client.resource("""
+                apiVersion: batch/v1
+                kind: Job
+                metadata:
+                  name: again
+                  namespace: shop
+                  labels: {%s: again}
+                  annotations: {redtier.io/status: '{"phase": "Running", "path": "old", "startedAt": "2026-12-01T00:00:00Z"}'}
+                  ownerReferences: [{apiVersion: %s, kind: RedisBackup, name: again, uid: deleted}]
+                spec:
+                  template: {spec: {restartPolicy: Never, containers: [{name: backup, image: backup}]}}
+                """.formatted(BackupJob.LABEL, backup.getApiVersion()));
+
+        job.create();
+        RedisBackupStatus waiting = nextStatus(backup, backup.getStatus());
+        assertThat(waiting.getPath()).isNull();
+        assertThat(waiting.getConditions().get(0).getMessage()).contains("belongs to a deleted RedisBackup");
+
+        job.delete();
+        assertThat(nextStatus(backup, waiting).getConditions().get(0).getReason())
+                .isEqualTo("ClusterNotFound");
+    }
+
+    private static RedisBackupStatus nextStatus(RedisBackup backup, RedisBackupStatus before) {
+        return await("the status changes")
+                .atMost(PATIENCE)
+                .until(() -> client.resource(backup).get().getStatus(), status -> !status.equals(before));
+    }
+
     /** Returns a context whose informer has not yet seen that the backup is gone. */
     @SuppressWarnings("unchecked")
     private static Context<RedisBackup> withStaleCache(Context<RedisBackup> context, RedisBackup backup) {

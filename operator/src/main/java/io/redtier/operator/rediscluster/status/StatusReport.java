@@ -178,7 +178,6 @@ public class StatusReport {
         return StatusBuilder.outdated(cluster, why, clock.instant()).map(status -> withStatusOnly(cluster, status));
     }
 
-    /** Nothing but what is to be written: a resource version in it would make a conflict out of every other change. */
     private static RedisCluster withStatusOnly(RedisCluster cluster, RedisClusterStatus status) {
         return StatusPatch.of(cluster, new RedisCluster(), status);
     }
