@@ -149,7 +149,7 @@ final class Summaries {
                         pause("Sentinel" + SLOWEST_KILL),
                         pause("Cluster" + SLOWEST_KILL))
                 + row(
-                        "A rolling update replaces all pods; longest pause",
+                        "A rolling update replaces all pods; longest pause, median of three updates",
                         pause("Sentinel" + roll),
                         pause("Cluster" + roll))
                 + row(
