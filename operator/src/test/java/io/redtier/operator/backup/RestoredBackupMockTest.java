@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
@@ -161,6 +163,7 @@ class RestoredBackupMockTest {
                   labels: {%s: again}
                   annotations: {redtier.io/status: '{"phase": "Running", "path": "old", "startedAt": "2026-12-01T00:00:00Z"}'}
                   ownerReferences: [{apiVersion: %s, kind: RedisBackup, name: again, uid: deleted}]
+                  finalizers: [example.com/slow-garbage-collection]
                 spec:
                   template: {spec: {restartPolicy: Never, containers: [{name: backup, image: backup}]}}
                 """.formatted(BackupJob.LABEL, backup.getApiVersion()));
@@ -170,7 +173,7 @@ class RestoredBackupMockTest {
         assertThat(waiting.getPath()).isNull();
         assertThat(waiting.getConditions().get(0).getMessage()).contains("belongs to a deleted RedisBackup");
 
-        job.delete();
+        job.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
         assertThat(nextStatus(backup, waiting).getConditions().get(0).getReason())
                 .isEqualTo("ClusterNotFound");
     }
