@@ -11,9 +11,10 @@ import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupStatus;
@@ -24,6 +25,7 @@ import io.redtier.operator.policy.Settings;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.testredis.NeedsLinux;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -65,27 +67,20 @@ class RestoredBackupMockTest {
                 .withKubernetesClient(client)
                 .checkingCRDAndValidateLocalModel(false)
                 .withCloseClientOnStop(false));
+        RedisBackupReconciler reconciler = new RedisBackupReconciler(
+                client,
+                settings.injection(),
+                new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
+                new EventRecorder(client, clock, settings.operator()),
+                clock,
+                new NamespaceShares(32));
         operator.register(
-                new RedisBackupReconciler(
-                        client,
-                        settings.injection(),
-                        new ProgressQuery(client, new NodeConnector(settings.operator(), Fence.open())),
-                        new EventRecorder(client, clock, settings.operator()),
-                        clock,
-                        new NamespaceShares(32)) {
-                    @Override
-                    public UpdateControl<RedisBackup> reconcile(RedisBackup backup, Context<RedisBackup> context) {
-                        if (!backup.getMetadata().getAnnotations().containsKey(REPLACE)) {
-                            return super.reconcile(backup, context);
-                        }
-                        client.resource(backup).delete();
-                        client.resource(manifest(backup.getMetadata().getName(), Map.of(), Map.of()))
-                                .create();
-                        return super.reconcile(backup, withStaleCache(context, backup));
-                    }
-                },
-                // The test writes results as a change of the status, which the controller must notice.
-                controller -> controller.withGenerationAware(false));
+                replacing(reconciler),
+                ControllerConfigurationOverrider.override(
+                                operator.getConfigurationService().getConfigurationFor(reconciler))
+                        // The test writes results as a change of the status, which the controller must notice.
+                        .withGenerationAware(false)
+                        .build());
         operator.start();
     }
 
@@ -182,6 +177,24 @@ class RestoredBackupMockTest {
         return await("the status changes")
                 .atMost(PATIENCE)
                 .until(() -> client.resource(backup).get().getStatus(), status -> !status.equals(before));
+    }
+
+    /** Applies {@link #REPLACE} with a proxy, because Quarkus would register a subclass as a controller in other tests. */
+    @SuppressWarnings("unchecked")
+    private static Reconciler<RedisBackup> replacing(RedisBackupReconciler real) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("reconcile")
+                    && arguments[0] instanceof RedisBackup backup
+                    && backup.getMetadata().getAnnotations().containsKey(REPLACE)) {
+                client.resource(backup).delete();
+                client.resource(manifest(backup.getMetadata().getName(), Map.of(), Map.of()))
+                        .create();
+                return real.reconcile(backup, withStaleCache((Context<RedisBackup>) arguments[1], backup));
+            }
+            return method.invoke(real, arguments);
+        };
+        return (Reconciler<RedisBackup>)
+                Proxy.newProxyInstance(Reconciler.class.getClassLoader(), new Class<?>[] {Reconciler.class}, handler);
     }
 
     /** Returns a context whose informer has not yet seen that the backup is gone. */
