@@ -17,6 +17,8 @@ final class BusyCallers {
         try (Redtier redtier = Redtier.builder().document(document).build()) {
             Instances.awaitConnected(redtier);
             Cache<String> products = redtier.cache("products", String.class);
+            // A slow first load would otherwise end during the measurement, and count as a call without Redis.
+            products.get("1", key -> "tea");
             for (int i = 0; i < 32; i++) {
                 repeat(() -> products.get("1", key -> "tea").isHit());
                 repeat(() -> !redtier.limiter().check("calls", "ann", 1).degraded());
