@@ -28,7 +28,9 @@ public interface BackupConditions {
                 TYPE.problem("SecretNotAllowed", "The Secret lacks the label `redtier.io/use=allowed`.");
         Reason SERVICE_ACCOUNT_NOT_ALLOWED = TYPE.problem(
                 "ServiceAccountNotAllowed", "The ServiceAccount lacks the label `redtier.io/use=allowed`.");
-        Reason JOB_REFUSED = TYPE.problem("JobRefused", "The API server rejected the backup Job.");
+        Reason JOB_REFUSED = TYPE.problem(
+                "JobRefused",
+                "The API server rejected the backup Job, or the Job of a deleted RedisBackup of the same name still exists.");
         Reason RESULT_UNKNOWN = TYPE.problem(
                 "ResultUnknown",
                 "The RedisBackup was [restored](velero.md#restored-redisbackups) without a result, and does not run again.");
