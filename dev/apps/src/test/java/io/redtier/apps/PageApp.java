@@ -99,8 +99,9 @@ record PageApp(Path folder, Path repository, String policies, String arguments, 
             return java + " " + JVM_OPTIONS + " -Dredtier.command-timeout=5s";
         }
         String usual = System.getProperty("maven.repo.local", System.getProperty("user.home") + "/.m2/repository");
+        // Concurrent dev modes of Quarkus would compete for one debug port.
         return Path.of("..", "..", "mvnw").toRealPath() + " -B -ntp -Dmaven.repo.local=" + repository
-                + " -Dmaven.repo.local.tail=" + usual;
+                + " -Ddebug=false -Dmaven.repo.local.tail=" + usual;
     }
 
     private ProcessBuilder builder(int port, Path output) throws IOException {
