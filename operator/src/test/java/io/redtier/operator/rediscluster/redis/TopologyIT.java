@@ -143,7 +143,9 @@ class TopologyIT {
             loading.configSet("key-load-delay", "0");
         }
         heal("it has loaded");
-        assertThat(pods.probe(replica, "ready", "redis")).isZero();
+        await("the replica has rewritten its append-only file after the full sync, and is ready")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> pods.probe(replica, "ready", "redis") == 0);
     }
 
     @Test
