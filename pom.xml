@@ -27,14 +27,14 @@
   <modules>
     <!-- The operator takes longest to build, so what it needs comes first. -->
     <module>dev/testredis</module>
-    <module>crd-schema</module>
+    <module>internal/crd-schema</module>
     <module>dev/devcluster</module>
     <module>runtime</module>
     <module>crds</module>
-    <module>policy-compiler</module>
-    <module>manifests</module>
+    <module>internal/policy-compiler</module>
+    <module>internal/manifests</module>
     <module>dev/load</module>
-    <module>relay</module>
+    <module>internal/relay</module>
     <module>operator</module>
     <module>testkit</module>
     <module>testkit-yaml</module>
@@ -42,9 +42,9 @@
     <module>spring/starter-test</module>
     <module>quarkus/runtime</module>
     <module>quarkus/deployment</module>
-    <module>backup-tool</module>
-    <module>redis-gateway</module>
-    <module>http-rules</module>
+    <module>internal/backup-tool</module>
+    <module>internal/redis-gateway</module>
+    <module>internal/http-rules</module>
     <module>sidecar</module>
     <module>sidecar-image</module>
     <module>plugin</module>

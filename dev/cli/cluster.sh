@@ -25,7 +25,7 @@ ensure_devcluster() {
   exec 8>"$STATE/build.lock"
   flock 8
   if [ -f "$DEVCLUSTER" ] && [ -f "$stamp" ] \
-    && [ -z "$(find "$ROOT/pom.xml" "$ROOT"/{dev/devcluster,crd-schema}/{pom.xml,src/main} -newer "$stamp" -print -quit)" ]; then
+    && [ -z "$(find "$ROOT/pom.xml" "$ROOT"/{dev/devcluster,internal/crd-schema}/{pom.xml,src/main} -newer "$stamp" -print -quit)" ]; then
     exec 8>&-
     return
   fi

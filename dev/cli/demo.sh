@@ -289,6 +289,6 @@ clean() {
   done
   ! real_cluster_exists || die "the real cluster is up; stop it first: ./redtier cluster down --real"
   stop_leftover
-  rm -rf "$STATE" "$ROOT"/{.,*,dev/*,dev/kubernetes/*,quarkus/*,spring/*}/target
+  rm -rf "$STATE" "$ROOT"/{.,*,dev/*,dev/kubernetes/*,internal/*,quarkus/*,spring/*}/target
   say "Removed $STATE and the modules' target directories."
 }

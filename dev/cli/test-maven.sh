@@ -27,7 +27,7 @@ show_modules() {
       say "Packaged in $((SECONDS - begin)) s. Testing the modules, the longest first."
     elif [ -n "$module" ]; then
       totals=$(module_totals "$1" "$module")
-      [[ $outcome == ok && -z $totals ]] || printf '  %-6s %-20s %4d s  %s\n' "$outcome" "$module" "$seconds" "$totals"
+      [[ $outcome == ok && -z $totals ]] || printf '  %-6s %-24s %4d s  %s\n' "$outcome" "$module" "$seconds" "$totals"
     fi
   done
 }

@@ -76,7 +76,7 @@ class ApiReferenceTest {
     @Test
     void describesExactlyTheLabelsAndAnnotationsThatTheOperatorUses() throws IOException {
         Set<String> used = find("\"" + NAME + "\"", read("../operator/src/main/java"));
-        used.addAll(find("\"" + NAME + "\"", read("../policy-compiler/src/main/java")));
+        used.addAll(find("\"" + NAME + "\"", read("../internal/policy-compiler/src/main/java")));
         used.add(UseConsent.LABEL);
         used.addAll(find("'(redtier\\.io/[a-z-]+)'", read("../helm/redtier/templates")));
         String firstCells = Files.readAllLines(NAMES).stream()
