@@ -152,26 +152,39 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
         this.runner = runner;
         this.nodes = nodes;
         this.steps = List.of(
+                // Phase 1: resolve the spec.
                 nodes::ignoreSentinelsIfPaused,
+                // The next two steps may restore the status, so they precede all steps that read it.
                 spec::adoptObjects,
                 spec::recallSourceRecord,
                 spec::resolveEffectiveSpec,
+                // Phase 2: observe the Redis nodes, and follow the primary.
                 nodes::observe,
                 runner::markObserved,
+                // Before any step that may take long, because clients wait for the Services.
                 plan::followPrimary,
                 plan::disconnectFormerPrimaries,
+                // Phase 3: apply the spec.
+                // Before setDirectives and applyObjects, which need to know whether pods may be replaced.
                 rollout::recallFleetPlace,
+                // Before setDirectives, which would set the maxmemory that it objects to.
                 nodes::checkMaxMemory,
+                // Before applyObjects, so that no pod starts with a directive that Redis has rejected.
                 nodes::setDirectives,
+                // After the last step that observes again, which would lose the grant.
                 plan::grantRecovery,
                 spec::advanceModeChange,
                 resources::applyObjects,
+                // Phase 4: complete the plan. Only the steps from here on can read pass.state.
                 rollout::planReplacements,
                 plan::reportRecovery,
+                // Before execute and writeStatus, which publish the approvals.
                 status::withholdEarlyApprovals,
                 rollout::updateFleetPlace,
+                // Phase 5: maintain the Redis nodes, run the features, and collect the status.
                 nodes::updateUsers,
                 nodes::killOverdueScripts,
+                // Before execute, because it withholds slot moves whose fork has no room.
                 nodes::rewriteDamagedFiles,
                 status::collectConditions,
                 resources::deliverCertificates,
@@ -184,12 +197,16 @@ public class RedisClusterReconciler implements Reconciler<RedisCluster>, Leaders
                 features::restoreBackup,
                 features::autoscale,
                 features::upgradeMinorVersion,
+                // After updateFleetPlace and upgradeMinorVersion, which both use the queue.
                 rollout::reportFleetPlace,
+                // Before execute, because a promotion cancels the plan.
                 features::followSource,
+                // Phase 6: execute the plan, and write the status.
                 resources::unblockDrains,
                 plan::execute,
                 rollout::recordMove,
                 nodes::listenToSentinels,
+                // Last, because it ends the reconciliation.
                 status::writeStatus);
     }
 
