@@ -9,6 +9,7 @@ CLUSTER_PID=
 CONTEXT=
 MANIFESTS=$ROOT/dev/demo/manifests
 DEMO_TIMEOUT=
+SCENARIO=
 
 demo() {
   local story= context= registry= confirmed=
@@ -61,6 +62,7 @@ demo() {
   mkdir -p "$STATE"
   exec 9>"$STATE/demo.lock"
   flock -n 9 || die "a demo is already running from this checkout; stop it with Ctrl-C first."
+  SCENARIO=$story
   trap stop_demo EXIT
   trap 'exit 130' INT TERM
   local needs= programs=()
@@ -259,7 +261,13 @@ stop_demo() {
     kill_cluster "$CLUSTER_PID"
   fi
   [ -z "$HAS_NETWORKS" ] || pod_networks del || :
-  rm -rf "$DEMO" "$STATE/cluster.pid"
+  rm -f "$STATE/cluster.pid"
+  if [ "$status" != 0 ] && [ -n "$SCENARIO" ] && [ -d "$DEMO" ]; then
+    find "$DEMO" -mindepth 1 -maxdepth 1 ! -name logs ! -name '*.log' -exec rm -rf {} +
+    say "The logs are in $DEMO until the next demo starts."
+  else
+    rm -rf "$DEMO"
+  fi
   exit "$status"
 }
 

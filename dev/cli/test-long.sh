@@ -75,6 +75,7 @@ list_parts() {
 run_parts() {
   local part parts name arguments state failed=()
   mapfile -t parts <<<"$1"
+  trap 'keep_interrupted_parts; exit 130' INT TERM
   for part in "${parts[@]}"; do
     read -r name arguments <<<"$part"
     state=$(part_state "$arguments")
@@ -84,7 +85,7 @@ run_parts() {
       record_part "$name" "$arguments" || failed+=("$name")
     fi
   done
-  [ ${#failed[@]} = 0 ] || die "test --parts: failed: ${failed[*]}. The logs are in $PARTS. Run the command again to repeat these parts."
+  [ ${#failed[@]} = 0 ] || die "test --parts: failed: ${failed[*]}. The logs are in $PARTS/failed. Run the command again to repeat these parts."
   say "All ${#parts[@]} parts passed."
 }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # ./redtier test --repeat: repeats tests or a scenario while other processes take the CPUs in bursts, to expose races.
-# Sourced; expects ROOT, STATE, tools.sh and help.sh. Checked by dev/cli/check-repeat.
+# Sourced; expects ROOT, STATE, tools.sh, help.sh and test-logs.sh. Checked by dev/cli/check-repeat.
 
 # Enough to leave a test's thread a small share of a CPU, but not to stop it.
 BURST_PROCESSES_PER_CPU=4
@@ -33,28 +33,27 @@ test_repeatedly() {
   say "All $runs runs passed."
 }
 
-# contended_run DIRECTORY SEED ARGUMENT...: runs ./redtier once, and keeps its log and the reports of failed tests in DIRECTORY.
+# contended_run DIRECTORY SEED ARGUMENT...: runs ./redtier once, and keeps its output in DIRECTORY, and after a failure all logs.
 contended_run() {
-  local directory=$1 seed=$2 begin=$SECONDS status=0 outcome=passed bursts output
+  local directory=$1 seed=$2 begin=$SECONDS status=0 outcome=passed bursts
   shift 2
   mkdir -p "$directory"
+  touch "$directory/running"
+  trap 'stop_jobs; keep_failure_logs "$directory"; exit 130' INT TERM
   take_cpus "$seed" >/dev/null 2>&1 &
   bursts=$!
   "$ROOT/redtier" "$@" >"$directory/log" 2>&1 &
   wait $! || status=$?
   stop_jobs
   wait "$bursts" 2>/dev/null || :
+  if [ "$status" = 0 ]; then rm "$directory/running"; else keep_failure_logs "$directory"; fi
+  trap 'exit 130' INT TERM
   # Wrong arguments are wrong in every run.
   if [ "$status" = 2 ] && tail -n 1 "$directory/log" | grep '^redtier: ' >&2; then exit 2; fi
   [ "$status" = 0 ] || outcome=failed
   say "== run ${directory##*/} $outcome in $((SECONDS - begin)) s (seed $seed)"
   [ "$status" != 0 ] || return 0
   grep -E '^failed: |^ *FAILED: |^redtier: ' "$directory/log" || tail -n 5 "$directory/log"
-  # The next run overwrites the reports.
-  [ "$1" != test ] || cp "$ROOT/target/test.log" "$directory/maven.log" 2>/dev/null || :
-  sed -n 's/^  its output: //p' "$directory/log" | while read -r output; do
-    cp "$output" "${output%-output.txt}.txt" "$directory" 2>/dev/null || :
-  done
   return 1
 }
 
