@@ -7,7 +7,7 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Connections that stand. All methods throw {@link JedisException} when the server refuses or does not answer in 2 s; the session
+ * Connections that stand. All methods throw {@link JedisException} when the server refuses or does not answer in time; the session
  * is of no use then. Not thread-safe.
  */
 interface Session extends AutoCloseable {

@@ -1,14 +1,18 @@
 package io.redtier.load;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -18,21 +22,23 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 public final class Writer {
 
-    /** How long a write is tried again. */
+    /** How long a write is tried again, unless the caller gives a {@link Retry}. */
     public static final Duration RETRY = Duration.ofSeconds(10);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
     /** Leaves a small machine to those whom the load is for. */
     private static final Duration PACE = Duration.ofMillis(1);
 
-    private final Supplier<Target> target;
+    private final Supplier<Session> sessions;
     private final String prefix;
     private final boolean confirm;
+    private final Retry retry;
     private final List<String> acknowledged = new ArrayList<>();
-    private final Set<String> confirmed = new HashSet<>();
+    private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
-    private int errors;
+    private final List<String> errors = new CopyOnWriteArrayList<>();
+    private int nextKey;
     private long lastAcknowledged;
     private long pauseNanos;
     private Session session;
@@ -47,17 +53,31 @@ public final class Writer {
 
     /** @param target asked for each connection, as by a client that reads its login from files */
     Writer(Supplier<Target> target, String prefix, boolean confirm) {
-        this.target = target;
-        this.prefix = prefix;
-        this.confirm = confirm;
+        this(() -> Session.open(target.get()), prefix, confirm, Retry.within(RETRY, RETRY_PAUSE));
     }
 
-    /** Writes until {@code done}; may be called once. */
+    private Writer(Supplier<Session> sessions, String prefix, boolean confirm, Retry retry) {
+        this.sessions = sessions;
+        this.prefix = prefix;
+        this.confirm = confirm;
+        this.retry = retry;
+    }
+
+    /**
+     * Returns a writer with the caller's own client and retries.
+     *
+     * @param client opens a new client: at first, after each failure, and to read back
+     */
+    public static Writer through(Supplier<UnifiedJedis> client, String prefix, boolean confirm, Retry retry) {
+        return new Writer(() -> new ClientSession(client.get()), prefix, confirm, retry);
+    }
+
+    /** Writes until {@code done}. A later call continues with new keys. */
     public void writeUntil(BooleanSupplier done) {
         lastAcknowledged = System.nanoTime();
         try {
-            for (int i = 0; !done.getAsBoolean(); i++) {
-                write(prefix + i, done);
+            while (!done.getAsBoolean()) {
+                write(prefix + nextKey++, done);
                 LockSupport.parkNanos(PACE.toNanos());
             }
         } finally {
@@ -67,39 +87,40 @@ public final class Writer {
 
     private void write(String key, BooleanSupplier done) {
         long begin = System.nanoTime();
-        while (!tryWrite(key)) {
-            if (System.nanoTime() - begin > RETRY.toNanos()) {
-                errors++;
-                return;
+        for (int attempts = 1; ; attempts++) {
+            try {
+                tryWrite(key);
+                break;
+            } catch (JedisException e) {
+                failures.incrementAndGet();
+                closeSession();
+                Optional<Duration> pause = retry.pauseAfter(e, attempts, Duration.ofNanos(System.nanoTime() - begin));
+                if (pause.isEmpty()) {
+                    errors.add(Instant.now() + " " + key + ": " + e);
+                    return;
+                }
+                if (done.getAsBoolean()) {
+                    return;
+                }
+                LockSupport.parkNanos(pause.get().toNanos());
             }
-            if (done.getAsBoolean()) {
-                return;
-            }
-            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
         }
         long now = System.nanoTime();
         pauseNanos = Math.max(pauseNanos, now - lastAcknowledged);
         lastAcknowledged = now;
     }
 
-    private boolean tryWrite(String key) {
-        try {
-            if (session == null) {
-                session = Session.open(target.get());
-            }
-            if (!confirm) {
-                session.set(key, value(key));
-            } else if (session.setConfirmed(key, value(key))) {
-                confirmed.add(key);
-            }
-            acknowledged.add(key);
-            count.incrementAndGet();
-            return true;
-        } catch (JedisException e) {
-            failures.incrementAndGet();
-            closeSession();
-            return false;
+    private void tryWrite(String key) {
+        if (session == null) {
+            session = sessions.get();
         }
+        if (!confirm) {
+            session.set(key, value(key));
+        } else if (session.setConfirmed(key, value(key))) {
+            confirmed.add(key);
+        }
+        acknowledged.add(key);
+        count.incrementAndGet();
     }
 
     private void closeSession() {
@@ -114,13 +135,23 @@ public final class Writer {
         return count.get();
     }
 
+    /** {@return how many writes a replica has confirmed so far} */
+    public int confirmedCount() {
+        return confirmed.size();
+    }
+
+    /** {@return the time, the key and the last failure of each error so far} */
+    public List<String> errors() {
+        return List.copyOf(errors);
+    }
+
     /**
      * Reads everything back, through a connection of its own. To be called when the writing has ended.
      *
      * @throws JedisException when somebody does not answer, which says nothing of what is lost
      */
     public Tally readBack() {
-        try (Session reader = Session.open(target.get())) {
+        try (Session reader = sessions.get()) {
             return tally(missing(reader, acknowledged));
         }
     }
@@ -130,7 +161,7 @@ public final class Writer {
      * notices that; what it has written there is not lost.
      */
     public Tally readBack(Target stranger) {
-        try (Session reader = Session.open(target.get());
+        try (Session reader = sessions.get();
                 Session other = Session.open(stranger)) {
             return tally(missing(other, missing(reader, acknowledged)));
         }
@@ -147,7 +178,7 @@ public final class Writer {
                 confirmed.size(),
                 lost.stream().filter(confirmed::contains).toList(),
                 failures.get(),
-                errors,
+                errors.size(),
                 Duration.ofNanos(pauseNanos));
     }
 

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -42,8 +42,7 @@ class AutoscalingIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "autoscaling", spec)) {
             shop.awaitHealthy();
             shop.awaitCondition("AutoscalingActive", "False", "DryRun");
-            await("it says what it would do")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("it says what it would do")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(() -> reads(shop)
                             && shop.condition("AutoscalingActive")
@@ -53,8 +52,7 @@ class AutoscalingIT {
             assertThat(shop.pods(Labels.REDIS)).hasSize(2);
 
             shop.apply(spec.replace(", dryRun: true", ""));
-            await("there are two replicas")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("there are two replicas")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(() -> reads(shop) && shop.status().getReadyReplicas() == 2);
             assertThat(shop.status().getAutoscaling().getReplicas()).isEqualTo(2);
@@ -83,13 +81,12 @@ class AutoscalingIT {
                 autoscaling: {maxShards: 5, memoryPercent: 50, scaleInCooldown: 10s}
                 """)) {
             shop.awaitHealthy();
-            try (RedisClusterClient client = new AcknowledgedWrites(shop).connect()) {
+            try (RedisClusterClient client = WritingApp.shardsClient(shop)) {
                 String value = "x".repeat(100_000);
                 for (int i = 0; i < 700; i++) {
                     client.set("key-" + i, value);
                 }
-                await("there are five shards")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("there are five shards")
                         .until(() -> shop.status().getPrimaries() == 5
                                 && shop.status().getPlan().isEmpty());
                 shop.awaitHealthy();
@@ -98,9 +95,8 @@ class AutoscalingIT {
                     client.del("key-" + i);
                 }
             }
-            await("there are three again")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods(Labels.REDIS).size() == 3);
+            eventually("there are three again")
+                    .until(() -> shop.pods(Labels.REDIS).size(), count -> count == 3);
             shop.awaitHealthy();
         }
     }

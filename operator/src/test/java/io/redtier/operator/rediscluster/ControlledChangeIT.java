@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -15,9 +16,6 @@ import io.redtier.testredis.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +30,7 @@ import redis.clients.jedis.exceptions.JedisException;
 class ControlledChangeIT {
 
     /** Every pod is stopped, started, synced and found by the sentinels again, one after the other. */
-    private static final Duration ROLL = Duration.ofMinutes(5);
+    private static final Duration ROLL = LIMIT.multipliedBy(2);
 
     private static final String SENTINEL = """
             mode: Sentinel
@@ -69,13 +67,14 @@ class ControlledChangeIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade", SENTINEL)) {
             shop.awaitHealthy();
             String primary = shop.status().getCurrentPrimary();
-            try (RetryingWriter app = new RetryingWriter(shop)) {
+            try (WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(SENTINEL.replace("\"7.0\"", "\"7.0.15\""));
 
                 awaitImage(shop, "redis:7.0.15");
                 shop.awaitHealthy();
 
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
             assertThat(shop.status().getCurrentPrimary()).isNotEqualTo(primary);
             awaitReplicasToWrite(shop, "1");
@@ -90,13 +89,14 @@ class ControlledChangeIT {
     void anUpgradeOfModeStandaloneLosesNothingAndAClientWithRetriesSeesNoError() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade-one", STANDALONE)) {
             shop.awaitHealthy();
-            try (RetryingWriter app = new RetryingWriter(shop)) {
+            try (WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(STANDALONE.replace("\"7.0\"", "\"7.0.15\""));
 
                 awaitImage(shop, "redis:7.0.15");
                 shop.awaitHealthy();
 
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
         }
     }
@@ -106,23 +106,14 @@ class ControlledChangeIT {
     void anUpgradeOfModeClusterLosesNothingAndAClientWithRetriesSeesNoError() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "upgrade-shards", CLUSTER)) {
             shop.awaitHealthy();
-            AcknowledgedWrites app = new AcknowledgedWrites(shop);
-            AtomicBoolean done = new AtomicBoolean();
-            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> app.writeUntil(() -> {
-                LockSupport.parkNanos(1_000_000); // no more than can be read back in the end
-                return done.get();
-            }));
-            try {
+            try (WritingApp app = WritingApp.ofShards(shop).start()) {
                 shop.apply(CLUSTER.replace("\"7.0\"", "\"7.0.15\""));
 
                 awaitImage(shop, "redis:7.0.15");
                 shop.awaitHealthy();
-            } finally {
-                done.set(true);
-                writing.join();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
-            app.assertNoneIsLost();
-            assertThat(app.errors()).as("errors after retries").isEmpty();
         }
     }
 
@@ -131,7 +122,7 @@ class ControlledChangeIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "wrong-image", SENTINEL)) {
             shop.awaitHealthy();
             Map<String, String> before = uids(shop);
-            try (RetryingWriter app = new RetryingWriter(shop)) {
+            try (WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(SENTINEL.replace("version: \"7.0\"", "image: example.com/nothing:1"));
 
                 shop.awaitCondition("ConfigurationApplied", "False", "RolloutFailed");
@@ -154,7 +145,8 @@ class ControlledChangeIT {
 
                 shop.apply(SENTINEL);
                 shop.awaitCondition("ConfigurationApplied", "True", "Applied");
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
             assertThat(uids(shop).keySet()).isEqualTo(before.keySet());
         }
@@ -162,8 +154,7 @@ class ControlledChangeIT {
 
     /** A planned failover demands more of the old primary for a while. */
     private static void awaitReplicasToWrite(ClusterUnderTest shop, String count) {
-        await("all nodes of " + shop.namespace() + " demand what the spec says")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("all nodes of " + shop.namespace() + " demand what the spec says")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(
                         () -> assertThat(shop.status().getNodes()).hasSize(3).allSatisfy(node -> {
@@ -189,11 +180,12 @@ class ControlledChangeIT {
     private static void awaitImage(ClusterUnderTest shop, String image) {
         Function<Pod, String> imageOf =
                 pod -> pod.getSpec().getContainers().get(0).getImage();
-        await("all pods of " + shop.namespace() + " run " + image).atMost(ROLL).untilAsserted(() -> assertThat(
-                        pods(shop))
-                .as("%s", shop.status().getConditions())
-                .isNotEmpty()
-                .extracting(imageOf)
-                .containsOnly(image));
+        eventually("all pods of " + shop.namespace() + " run " + image)
+                .atMost(ROLL)
+                .untilAsserted(() -> assertThat(pods(shop))
+                        .as("%s", shop.status().getConditions())
+                        .isNotEmpty()
+                        .extracting(imageOf)
+                        .containsOnly(image));
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
@@ -50,7 +50,7 @@ class DrainIT {
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, "drain-shards", COMMON + "mode: Cluster\nshards: 3\nreplicas: 1\n")) {
             shop.awaitHealthy();
-            AcknowledgedWrites writes = new AcknowledgedWrites(shop);
+            WritingApp writes = WritingApp.ofShards(shop);
             writes.write(100, 1);
             List<String> primaries = pods(shop, NodeRole.Primary);
             List<String> replicas = pods(shop, NodeRole.Replica);
@@ -60,9 +60,9 @@ class DrainIT {
             awaitEvictable(shop, List.of(primaries.get(1), replicas.get(1), primaries.get(2), replicas.get(2)));
             evict(shop, primaries.get(1));
             awaitEvictable(shop, List.of(primaries.get(2), replicas.get(2)));
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
             // The pods that return could both join one shard, and then only this budget protects the other.
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
+            eventually().untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
                     .filteredOn(pod -> Labels.LAST_COPY.equals(
                             pod.getMetadata().getLabels().get(Labels.BUDGET)))
                     .map(pod -> pod.getMetadata().getName())
@@ -73,7 +73,7 @@ class DrainIT {
             shop.awaitHealthy();
             awaitEvictable(
                     shop, Stream.concat(primaries.stream(), replicas.stream()).toList());
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.client()
+            eventually().untilAsserted(() -> assertThat(shop.client()
                             .resources(PodDisruptionBudget.class)
                             .inNamespace(shop.namespace())
                             .list()
@@ -95,11 +95,8 @@ class DrainIT {
 
             evict(shop, replicas.get(0));
             evict(shop, primary);
-            await().atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> replicas.get(1).equals(shop.status().getCurrentPrimary()));
-            await().during(Duration.ofSeconds(20))
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> !tryEviction(shop, replicas.get(1), true));
+            eventually().until(() -> shop.status().getCurrentPrimary(), replicas.get(1)::equals);
+            eventually().during(Duration.ofSeconds(20)).until(() -> !tryEviction(shop, replicas.get(1), true));
 
             uncordon();
             shop.awaitHealthy();
@@ -117,17 +114,15 @@ class DrainIT {
     }
 
     private static void awaitEvictable(ClusterUnderTest shop, List<String> expected) {
-        await().atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(shop.pods(Labels.REDIS).stream()
-                                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
-                                .map(pod -> pod.getMetadata().getName())
-                                .filter(pod -> tryEviction(shop, pod, true)))
-                        .containsExactlyInAnyOrderElementsOf(expected));
+        eventually().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(shop.pods(Labels.REDIS).stream()
+                        .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                        .map(pod -> pod.getMetadata().getName())
+                        .filter(pod -> tryEviction(shop, pod, true)))
+                .containsExactlyInAnyOrderElementsOf(expected));
     }
 
     private static void evict(ClusterUnderTest shop, String pod) {
-        await("the eviction of " + pod).atMost(Duration.ofMinutes(2)).until(() -> tryEviction(shop, pod, false));
+        eventually("the eviction of " + pod).until(() -> tryEviction(shop, pod, false));
     }
 
     private static boolean tryEviction(ClusterUnderTest shop, String pod, boolean dryRun) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -70,8 +70,7 @@ class NamespaceRestoreIT {
 
             deleteNamespace("restored");
             archive.restore("restored", LAST.negate());
-            await("the policy is reconciled before its RedisCluster exists")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the policy is reconciled before its RedisCluster exists")
                     .until(() -> policy().getStatus() != null);
             List<String> pods = AdoptionIT.podUids(shop);
             archive.restore("restored", LAST);
@@ -126,7 +125,7 @@ class NamespaceRestoreIT {
         String spec = SPEC + "mode: Cluster\nshards: 3\nreplicas: 0\n";
         try (ClusterUnderTest original = new ClusterUnderTest(kubernetes, "shards-original", spec)) {
             original.awaitHealthy();
-            AcknowledgedWrites writes = new AcknowledgedWrites(original);
+            WritingApp writes = WritingApp.ofShards(original);
             writes.write(30, 0);
             long keys = keys(original);
             NamespaceArchive archive = new NamespaceArchive(kubernetes, "shards-original", directory);
@@ -140,7 +139,7 @@ class NamespaceRestoreIT {
                 assertThat(keys(copy)).isEqualTo(keys);
                 assertKnowsNoPodOf(copy, original);
                 assertKnowsNoPodOf(original, copy);
-                writes.assertNoneIsLost();
+                writes.awaitNothingLost();
             }
         }
     }
@@ -167,23 +166,22 @@ class NamespaceRestoreIT {
     }
 
     private void awaitHeldBack(String namespace, String pod, String container) {
-        await(pod + " waits for the operator")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(pod + " waits for the operator")
                 .ignoreExceptionsInstanceOf(KubernetesClientException.class) // there may be no log yet
-                .until(() -> kubernetes
-                        .client()
-                        .pods()
-                        .inNamespace(namespace)
-                        .withName(pod)
-                        .inContainer(container)
-                        .getLog()
-                        .contains("waiting for the operator to adopt"));
+                .until(
+                        () -> kubernetes
+                                .client()
+                                .pods()
+                                .inNamespace(namespace)
+                                .withName(pod)
+                                .inContainer(container)
+                                .getLog(),
+                        log -> log.contains("waiting for the operator to adopt"));
     }
 
     private void deleteNamespace(String name) {
         kubernetes.client().namespaces().withName(name).delete();
-        await("the namespace is gone")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the namespace is gone")
                 .until(() -> kubernetes.client().namespaces().withName(name).get() == null);
     }
 
@@ -229,8 +227,7 @@ class NamespaceRestoreIT {
     }
 
     private void awaitLoginOfWorkload(ClusterUnderTest shop) {
-        await("the workload logs in")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the workload logs in")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(() -> {
                     assertThat(policy().getStatus()).isNotNull();

@@ -1,8 +1,10 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -42,7 +44,7 @@ class OperationPairsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(OperationPairsChaosIT.class);
     private static final String NAMESPACE = "operation-pairs";
-    private static final Duration PATIENCE = ClusterUnderTest.PATIENCE.multipliedBy(2);
+    private static final Duration TWO_OPERATIONS = LIMIT.multipliedBy(2);
 
     private enum Operation {
         CA_CHANGE,
@@ -109,7 +111,7 @@ class OperationPairsChaosIT {
             start(Operation.TLS_SWITCH).run();
             shop.awaitApplied();
         }
-        try (MovingWriter writer = new MovingWriter(shop, "round-" + round + "-", 1)) {
+        try (WritingApp writer = WritingApp.startFollowingBinding(shop, true)) {
             writer.awaitProgress();
             boolean closed = pair.contains(Operation.CLOSED_WINDOW);
             setWindow(!closed);
@@ -117,12 +119,13 @@ class OperationPairsChaosIT {
             boolean tlsBefore = tls;
             List<Runnable> completions = pair.stream().map(this::start).toList();
             if (closed) {
-                await("nothing is disrupted, beyond the time for files")
-                        .during(Duration.ofSeconds(20))
-                        .atMost(Duration.ofSeconds(60))
-                        .until(() -> servesTls() == tlsBefore
-                                && (pair.contains(Operation.SCALING)
-                                        || podUids().equals(pods)));
+                // Longer than the time for files.
+                throughout(Duration.ofSeconds(20), writer::acknowledged, () -> {
+                    assertThat(servesTls()).as("TLS").isEqualTo(tlsBefore);
+                    if (!pair.contains(Operation.SCALING)) {
+                        assertThat(podUids()).isEqualTo(pods);
+                    }
+                });
                 setWindow(true);
             }
             completions.forEach(Runnable::run);
@@ -199,12 +202,13 @@ class OperationPairsChaosIT {
                 "RedisBackup",
                 name,
                 "{clusterRef: {name: shop}, destination: {pvc: {claimName: backups}}}");
-        return () -> await("the backup succeeds").atMost(PATIENCE).untilAsserted(() -> assertThat(shop.client()
-                        .resources(RedisBackup.class)
-                        .inNamespace(NAMESPACE)
-                        .withName(name)
-                        .get()
-                        .getStatus())
+        return () -> eventually("the backup succeeds").atMost(TWO_OPERATIONS).untilAsserted(() -> assertThat(
+                        shop.client()
+                                .resources(RedisBackup.class)
+                                .inNamespace(NAMESPACE)
+                                .withName(name)
+                                .get()
+                                .getStatus())
                 .hasFieldOrPropertyWithValue("phase", BackupPhase.Succeeded));
     }
 
@@ -248,6 +252,9 @@ class OperationPairsChaosIT {
     }
 
     private static void awaitThat(String what, Callable<Boolean> condition) {
-        await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(condition);
+        eventually(what)
+                .atMost(TWO_OPERATIONS)
+                .pollInterval(Duration.ofMillis(500))
+                .until(condition);
     }
 }

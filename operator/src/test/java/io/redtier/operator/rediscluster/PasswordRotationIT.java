@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -41,11 +41,12 @@ class PasswordRotationIT {
             Map<String, String> before = auth.get().getData();
             for (String missing : List.of("first-account", "second-account")) {
                 shop.apply(spec + "podTemplate: {spec: {serviceAccountName: " + missing + "}}");
-                await("the spec is blocked").atMost(ClusterUnderTest.PATIENCE).until(() -> shop.condition(
-                                "ConfigurationApplied")
-                        .orElseThrow()
-                        .getMessage()
-                        .contains(missing));
+                eventually("the spec is blocked")
+                        .until(
+                                () -> shop.condition("ConfigurationApplied")
+                                        .orElseThrow()
+                                        .getMessage(),
+                                message -> message.contains(missing));
                 shop.annotate("redtier.io/rotate-passwords", "leak");
             }
             assertThat(auth.get().getData()).isEqualTo(before);
@@ -70,10 +71,9 @@ class PasswordRotationIT {
             shop.awaitHealthy();
             Map<String, String> before = shop.binding();
             String administrator = shop.administratorPassword();
-            try (MovingWriter writer = new MovingWriter(shop)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, false)) {
                 shop.annotate("redtier.io/rotate-passwords", "2026-12");
-                await("all passwords are new")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("all passwords are new")
                         .until(() -> !shop.binding().get("password").equals(before.get("password"))
                                 && !shop.administratorPassword().equals(administrator)
                                 && shop.status().getBinding().getPasswordRotatedAt() != null);
@@ -84,9 +84,7 @@ class PasswordRotationIT {
 
                 String killed = shop.status().getCurrentPrimary();
                 shop.kill(killed);
-                await("sentinels promote a replica")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> Labels.REPLICA.equals(shop.role(killed)));
+                eventually("sentinels promote a replica").until(() -> shop.role(killed), Labels.REPLICA::equals);
                 shop.awaitHealthy();
                 writer.awaitProgress();
             }
@@ -111,8 +109,7 @@ class PasswordRotationIT {
 
             shop.annotate("redtier.io/rotate-passwords", "2026-12");
 
-            await("each shard has a new key")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("each shard has a new key")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .untilAsserted(() -> assertThat(shardKeys(shop)).hasSize(3).doesNotContainAnyElementsOf(before));
             shop.awaitHealthy();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -60,10 +60,9 @@ class PrimaryThatGoesIT {
             AtomicLong done = new AtomicLong();
             try (Watch clusters = noteFirst(shop, RedisCluster.class, PrimaryThatGoesIT::isToHandOver, planned);
                     Watch pods = noteFirst(shop, Pod.class, PrimaryThatGoesIT::hasHandedOver, done);
-                    RetryingWriter app = new RetryingWriter(shop)) {
+                    WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(SPEC.formatted(1, false));
-                await("two pods are left").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                                shop.pods(Labels.REDIS))
+                eventually("two pods are left").untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
                         .extracting(pod -> pod.getMetadata().getName())
                         .containsExactlyInAnyOrder("shop-0", "shop-1"));
                 shop.awaitHealthy();
@@ -79,11 +78,11 @@ class PrimaryThatGoesIT {
                         .inNamespace(shop.namespace())
                         .withName(primary)
                         .delete();
-                await("the other one leads")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the other one leads")
                         .until(() -> shop.status().getCurrentPrimary(), now -> now != null && !now.equals(primary));
                 shop.awaitHealthy();
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
         }
     }
@@ -91,8 +90,8 @@ class PrimaryThatGoesIT {
     /** By hand, and while the operator is told to look on: it would let the sentinels choose. */
     private static void leadFromTheLastPod(ClusterUnderTest shop) {
         shop.apply(SPEC.formatted(2, true));
-        await("the operator does nothing").atMost(ClusterUnderTest.PATIENCE).until(() -> "Paused"
-                .equals(Objects.toString(shop.status().getPhase())));
+        eventually("the operator does nothing")
+                .until(() -> Objects.toString(shop.status().getPhase()), "Paused"::equals);
         NodeStatus other = shop.status().getNodes().get(1);
         try (Jedis redis = shop.connectTo(other)) {
             redis.configSet("replica-priority", "0");
@@ -103,19 +102,16 @@ class PrimaryThatGoesIT {
                 DefaultJedisClientConfig.builder()
                         .password(shop.administratorPassword())
                         .build())) {
-            await("the sentinel knows that it is not to choose " + other.getPod())
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the sentinel knows that it is not to choose " + other.getPod())
                     .until(() -> sentinel.sentinelReplicas("shop").stream()
                             .anyMatch(replica -> replica.get("ip").equals(other.getIp())
                                     && replica.get("slave-priority").equals("0")));
-            await("it fails over")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("it fails over")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(() -> "OK".equals(sentinel.sentinelFailover("shop")));
         }
         shop.apply(SPEC.formatted(2, false));
-        await("the last pod leads").atMost(ClusterUnderTest.PATIENCE).until(() -> "shop-2"
-                .equals(shop.status().getCurrentPrimary()));
+        eventually("the last pod leads").until(() -> shop.status().getCurrentPrimary(), "shop-2"::equals);
         shop.awaitHealthy();
     }
 

@@ -4,8 +4,8 @@ import static io.redtier.operator.rediscluster.RecreationIT.SPEC;
 import static io.redtier.operator.rediscluster.RecreationIT.awaitNotes;
 import static io.redtier.operator.rediscluster.RecreationIT.awaitPods;
 import static io.redtier.operator.rediscluster.RecreationIT.claims;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -37,11 +37,11 @@ class RecreationChaosIT {
     void volumesOfEarlierVersionsAreOpenedWhole(String mode) {
         String namespace = "old-" + mode.toLowerCase(Locale.ROOT);
         String more = mode.equals("Cluster") ? "shards: 3\n" : "";
-        AcknowledgedWrites writes = null;
+        WritingApp writes = null;
         try (ClusterUnderTest shop = open(namespace, SPEC.formatted(mode, 2, "AppendOnly") + more)) {
             shop.awaitHealthy();
             if (mode.equals("Cluster")) {
-                writes = new AcknowledgedWrites(shop);
+                writes = WritingApp.ofShards(shop);
                 writes.write(300, 2);
             } else {
                 shop.write(20, 2);
@@ -60,7 +60,7 @@ class RecreationChaosIT {
             shop.awaitHealthy();
             if (writes != null) {
                 awaitPods(shop, 6);
-                writes.assertNoneIsLost();
+                writes.awaitNothingLost();
             } else {
                 awaitPods(shop, 2);
                 shop.awaitData(20);
@@ -112,10 +112,8 @@ class RecreationChaosIT {
             shop.awaitHealthy();
             String first = shop.status().getCurrentPrimary();
             shop.client().pods().inNamespace(shop.namespace()).withName(first).delete();
-            await("another pod leads")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.status().getCurrentPrimary() != null
-                            && !first.equals(shop.status().getCurrentPrimary()));
+            eventually("another pod leads")
+                    .until(() -> shop.status().getCurrentPrimary(), now -> now != null && !now.equals(first));
             shop.write(20, 2);
             awaitNotes(shop, "Primary", 1);
             awaitNotes(shop, "Replica", 2);

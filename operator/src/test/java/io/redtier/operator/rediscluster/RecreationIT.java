@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -63,10 +63,10 @@ class RecreationIT {
     @Slow
     void volumesOfModeClusterWaitForThatMode() {
         String sharded = SPEC.formatted("Cluster", 0, "AppendOnly") + "cluster: {nodeTimeout: 2s}\nshards: ";
-        AcknowledgedWrites writes;
+        WritingApp writes;
         try (ClusterUnderTest shop = open("store", sharded + 4)) {
             shop.awaitHealthy();
-            writes = new AcknowledgedWrites(shop);
+            writes = WritingApp.ofShards(shop);
             writes.write(300, 0);
             awaitNotes(shop, "Member", 4);
         }
@@ -77,7 +77,7 @@ class RecreationIT {
         try (ClusterUnderTest shop = open("store", sharded.replace("AppendOnly", "Snapshot") + 3)) {
             shop.awaitHealthy();
             awaitPods(shop, 3);
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
         }
     }
 
@@ -95,7 +95,7 @@ class RecreationIT {
 
             set.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 
-            await("another one has the pods").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> {
+            eventually("another one has the pods").untilAsserted(() -> {
                 StatefulSet current = set.get();
                 assertThat(current).isNotNull();
                 String present = current.getMetadata().getUid();
@@ -128,20 +128,17 @@ class RecreationIT {
     }
 
     static void awaitPods(ClusterUnderTest shop, int count) {
-        await(count + " nodes serve in " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(count + " nodes serve in " + shop.namespace())
                 .untilAsserted(() -> assertThat(shop.status().getNodes())
                         .hasSize(count)
                         .allMatch(node -> Boolean.TRUE.equals(node.getReady())));
     }
 
     static void awaitNotes(ClusterUnderTest shop, String state, int count) {
-        await(count + " volumes say that they hold: " + state)
-                .atMost(ClusterUnderTest.PATIENCE)
-                .untilAsserted(() -> assertThat(claims(shop))
-                        .extracting(claim -> claim.getMetadata().getAnnotations())
-                        .filteredOn(notes -> notes != null
-                                && notes.getOrDefault(VolumeNote.ANNOTATION, "").contains(" " + state + " "))
-                        .hasSize(count));
+        eventually(count + " volumes say that they hold: " + state).untilAsserted(() -> assertThat(claims(shop))
+                .extracting(claim -> claim.getMetadata().getAnnotations())
+                .filteredOn(notes -> notes != null
+                        && notes.getOrDefault(VolumeNote.ANNOTATION, "").contains(" " + state + " "))
+                .hasSize(count));
     }
 }

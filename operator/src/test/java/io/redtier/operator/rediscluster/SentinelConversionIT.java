@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -34,10 +34,11 @@ class SentinelConversionIT {
             shop.awaitHealthy();
             String address = shop.address("shop");
             String uri = shop.binding().get("uri");
-            try (RetryingWriter app = new RetryingWriter(shop)) {
+            try (WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(COMMON + SENTINEL);
                 shop.awaitApplied();
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
 
             assertThat(shop.status().getReadyReplicas()).isEqualTo(1);
@@ -58,8 +59,8 @@ class SentinelConversionIT {
 
             shop.apply(common + SENTINEL);
             shop.awaitCondition("ConfigurationApplied", "False", "MaintenancePending");
-            await("the replica is in sync").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(1)
-                    .equals(shop.status().getReadyReplicas()));
+            eventually("the replica is in sync")
+                    .until(() -> shop.status().getReadyReplicas(), Integer.valueOf(1)::equals);
 
             assertThat(shop.pods(Labels.REDIS))
                     .filteredOn(pod -> pod.getSpec().getContainers().get(0).getLifecycle() != null)

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,9 +17,6 @@ import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.operator.Labels;
 import io.redtier.testredis.Slow;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +28,7 @@ import redis.clients.jedis.Jedis;
 @QuarkusTestResource(EmbeddedClusterResource.class)
 class SeveralChangesIT {
 
-    private static final Duration ROLL = Duration.ofMinutes(5);
+    private static final Duration ROLL = LIMIT.multipliedBy(2);
     private static final Pattern APPROVAL = Pattern.compile("redtier\\.io/approve=([0-9a-f]+)");
 
     private static final String CLUSTER = """
@@ -68,26 +66,17 @@ class SeveralChangesIT {
     void replicasOfModeClusterGoWhenTheirPrimariesHaveBeenReplaced() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "edit-shards", CLUSTER.formatted(1, 160))) {
             shop.awaitHealthy();
-            AcknowledgedWrites app = new AcknowledgedWrites(shop);
-            AtomicBoolean done = new AtomicBoolean();
-            CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> app.writeUntil(() -> {
-                LockSupport.parkNanos(1_000_000); // no more than can be read back in the end
-                return done.get();
-            }));
-            try {
+            try (WritingApp app = WritingApp.ofShards(shop).start()) {
                 shop.apply(CLUSTER.formatted(0, 128));
 
                 awaitPods(shop, 3, "128Mi");
                 shop.awaitHealthy();
-            } finally {
-                done.set(true);
-                writing.join();
-            }
-            app.assertNoneIsLost();
+                app.awaitNothingLost();
 
-            shop.apply(CLUSTER.formatted(0, 112));
-            shop.awaitCondition("ConfigurationApplied", "False", "RestartNeedsApproval");
-            app.assertNoneIsLost();
+                shop.apply(CLUSTER.formatted(0, 112));
+                shop.awaitCondition("ConfigurationApplied", "False", "RestartNeedsApproval");
+                app.awaitNothingLost();
+            }
         }
     }
 
@@ -96,12 +85,13 @@ class SeveralChangesIT {
     void aReplicaOfModeSentinelGoesAndTheOtherOneTakesOver() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "edit-sentinel", SENTINEL.formatted(2, 160))) {
             shop.awaitHealthy();
-            try (RetryingWriter app = new RetryingWriter(shop)) {
+            try (WritingApp app = WritingApp.startWithFixedBinding(shop)) {
                 shop.apply(SENTINEL.formatted(1, 128));
 
                 awaitPods(shop, 2, "128Mi");
                 shop.awaitHealthy();
-                app.assertNothingLostAndNoErrors();
+                app.awaitNothingLost();
+                app.assertNoErrors();
             }
         }
     }
@@ -140,7 +130,8 @@ class SeveralChangesIT {
     }
 
     private static void awaitPods(ClusterUnderTest shop, int count, String memory) {
-        await(count + " data pods with " + memory).atMost(ROLL).untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
+        eventually(count + " data pods with " + memory).atMost(ROLL).untilAsserted(() -> assertThat(
+                        shop.pods(Labels.REDIS))
                 .as("%s", shop.status().getConditions())
                 .hasSize(count)
                 .extracting(SeveralChangesIT::memory)

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -50,12 +50,11 @@ class ShardedClusterIT {
             assertThatTheCopiesOfAShardAreInDifferentZones(shop);
             shop.awaitEvents("FormedCluster", "SlotsAssigned", "Ready");
 
-            AcknowledgedWrites writes = new AcknowledgedWrites(shop);
+            WritingApp writes = WritingApp.ofShards(shop);
             writes.write(300, 1);
             NodeStatus killed = primaries(shop).get(0);
             shop.kill(killed.getPod());
-            await("another pod owns the slots of the one that was killed")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("another pod owns the slots of the one that was killed")
                     .untilAsserted(() -> assertThat(primaries(shop))
                             .filteredOn(node -> killed.getSlots().equals(node.getSlots()))
                             .extracting(NodeStatus::getPod)
@@ -63,18 +62,17 @@ class ShardedClusterIT {
                             .doesNotContain(killed.getPod()));
 
             shop.awaitHealthy();
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
             writes.write(300, 1);
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
             shop.awaitEvents("PrimaryChanged");
             assertThatAFailoverByHandShows(shop);
 
             shop.apply(SPEC.replace("replicas: 1", "replicas: 0")); // a pod that goes owns slots now
-            await("only as many pods are left as there are primaries")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("only as many pods are left as there are primaries")
                     .untilAsserted(() -> assertThat(shop.pods(Labels.REDIS)).hasSize(3));
             shop.awaitHealthy();
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
             shop.awaitEvents("FailoverStarted");
         }
     }
@@ -102,8 +100,7 @@ class ShardedClusterIT {
                 .reduce((one, next) -> next)
                 .orElseThrow();
         long[] asked = {0};
-        await(replica.getPod() + " has taken over")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(replica.getPod() + " has taken over")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis jedis = shop.connectTo(replica)) {
@@ -116,10 +113,9 @@ class ShardedClusterIT {
                         return leads;
                     }
                 });
-        await("the status shows " + replica.getPod() + " as a primary")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() ->
-                        primaries(shop).stream().anyMatch(node -> node.getPod().equals(replica.getPod())));
+        eventually("the status shows " + replica.getPod() + " as a primary")
+                .untilAsserted(() ->
+                        assertThat(primaries(shop)).map(NodeStatus::getPod).contains(replica.getPod()));
         shop.awaitHealthy();
     }
 
@@ -129,18 +125,17 @@ class ShardedClusterIT {
         String persistent = SPEC + "persistence: {mode: AppendOnly, size: 100Mi, reclaimPolicy: Delete}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "reshuffled", persistent)) {
             shop.awaitHealthy();
-            AcknowledgedWrites writes = new AcknowledgedWrites(shop);
+            WritingApp writes = WritingApp.ofShards(shop);
             writes.write(300, 1);
             Set<String> before = addresses(shop);
 
             shop.pods(Labels.REDIS).forEach(pod -> shop.client().resource(pod).delete());
-            await("every pod is a new one")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("every pod is a new one")
                     .untilAsserted(() ->
                             assertThat(addresses(shop)).hasSize(before.size()).doesNotContainAnyElementsOf(before));
 
             shop.awaitHealthy();
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
         }
     }
 

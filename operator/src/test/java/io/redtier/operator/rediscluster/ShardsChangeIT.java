@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -25,7 +26,7 @@ import redis.clients.jedis.RedisClusterClient;
 class ShardsChangeIT {
 
     private static final Logger LOG = Logger.getLogger(ShardsChangeIT.class);
-    private static final Duration PATIENCE = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    private static final Duration RESHARDING = LIMIT.multipliedBy(3);
     /** The node timeout is far above what a busy machine lets a node wait: no failover but those that are meant. */
     private static final String SPEC = """
             mode: Cluster
@@ -43,8 +44,8 @@ class ShardsChangeIT {
         String four = SPEC.replace("shards: 3", "shards: 4");
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "interrupted", SPEC)) {
             shop.awaitHealthy();
-            AcknowledgedWrites before = new AcknowledgedWrites(shop);
-            fill(before, 60_000);
+            WritingApp before = WritingApp.ofShards(shop);
+            fill(shop, 60_000);
             before.write(500, 1);
             long keys = keys(shop);
 
@@ -52,14 +53,14 @@ class ShardsChangeIT {
             shop.kill(sourceOnceSlotsMove(shop).getPod());
             awaitShards(shop, 4, 8);
             assertThat(keys(shop)).isEqualTo(keys);
-            before.assertNoneIsLost();
+            before.awaitNothingLost();
 
             shop.apply(SPEC);
             sourceOnceSlotsMove(shop);
             shop.apply(four); // before it is done
             awaitShards(shop, 4, 8);
             assertThat(keys(shop)).isEqualTo(keys);
-            before.assertNoneIsLost();
+            before.awaitNothingLost();
         }
     }
 
@@ -79,9 +80,9 @@ class ShardsChangeIT {
             shop.awaitHealthy();
             cordon(true);
             shop.apply(spec.replace("replicas: 1", "replicas: 2"));
-            await("three pods more, and no machine for them")
-                    .atMost(PATIENCE)
-                    .until(() -> shop.pods(Labels.REDIS).size() == 9);
+            eventually("three pods more, and no machine for them")
+                    .atMost(RESHARDING)
+                    .until(() -> shop.pods(Labels.REDIS).size(), count -> count == 9);
 
             shop.apply(spec);
 
@@ -110,7 +111,7 @@ class ShardsChangeIT {
                 .replace("64Mi", "8Mi");
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "tight", tight)) {
             shop.awaitHealthy();
-            try (RedisClusterClient client = new AcknowledgedWrites(shop).connect()) {
+            try (RedisClusterClient client = WritingApp.shardsClient(shop)) {
                 for (int i = 0; i < 180; i++) {
                     client.set("key-" + i, "x".repeat(100_000));
                 }
@@ -127,8 +128,8 @@ class ShardsChangeIT {
     }
 
     private static void awaitShards(ClusterUnderTest shop, int shards, int pods) {
-        await(shards + " shards own all slots in " + shop.namespace())
-                .atMost(PATIENCE)
+        eventually(shards + " shards own all slots in " + shop.namespace())
+                .atMost(RESHARDING)
                 .untilAsserted(() -> {
                     List<Integer> sizes = sizes(shop);
                     assertThat(sizes).hasSize(shards);
@@ -154,8 +155,8 @@ class ShardsChangeIT {
     }
 
     private static NodeStatus sourceOnceSlotsMove(ClusterUnderTest shop) {
-        String plan = await("slots move in " + shop.namespace())
-                .atMost(PATIENCE)
+        String plan = eventually("slots move in " + shop.namespace())
+                .atMost(RESHARDING)
                 .pollInterval(Duration.ofMillis(50))
                 .until(
                         () -> shop.status().getPlan().stream()
@@ -171,8 +172,8 @@ class ShardsChangeIT {
                 .orElseThrow();
     }
 
-    private static void fill(AcknowledgedWrites writes, int count) {
-        try (RedisClusterClient client = writes.connect()) {
+    private static void fill(ClusterUnderTest shop, int count) {
+        try (RedisClusterClient client = WritingApp.shardsClient(shop)) {
             for (int chunk = 0; chunk < count; chunk += 5000) {
                 try (ClusterPipeline pipeline = client.pipelined()) {
                     for (int i = chunk; i < chunk + 5000; i++) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +28,7 @@ class SwitchoverEventsIT {
     void switchoversUnderWritesReportNoDiscardedWrites() {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "switchover-events", SPEC)) {
             shop.awaitHealthy();
-            try (MovingWriter writer = new MovingWriter(shop)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, false)) {
                 for (int i = 0; i < SWITCHOVERS; i++) {
                     writer.awaitProgress();
                     switchOver(shop);
@@ -42,9 +42,8 @@ class SwitchoverEventsIT {
     private static void switchOver(ClusterUnderTest shop) {
         String former = shop.status().getCurrentPrimary();
         shop.annotate("redtier.io/failover", former + "/" + Instant.now().getEpochSecond());
-        await("a replica replaces " + former)
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> !former.equals(shop.status().getLastPrimary()));
+        eventually("a replica replaces " + former)
+                .until(() -> shop.status().getLastPrimary(), now -> !former.equals(now));
         shop.awaitHealthy();
     }
 }

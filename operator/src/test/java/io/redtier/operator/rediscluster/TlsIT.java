@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -81,9 +81,7 @@ class TlsIT {
                 .findFirst()
                 .orElseThrow();
         shop.kill(killed);
-        await("another pod takes the place of " + killed)
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> Labels.REPLICA.equals(shop.role(killed)));
+        eventually("another pod takes the place of " + killed).until(() -> shop.role(killed), Labels.REPLICA::equals);
         shop.awaitHealthy();
         try (UnifiedJedis client = TlsClient.connect(shop, binding)) {
             assertThat(client.get("some")).isEqualTo("value");
@@ -108,7 +106,7 @@ class TlsIT {
         try (ClusterUnderTest shop =
                 new ClusterUnderTest(kubernetes, "moving-" + mode.toLowerCase(Locale.ROOT), spec)) {
             shop.awaitHealthy();
-            try (MovingWriter writer = new MovingWriter(shop)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, false)) {
                 shop.apply(spec + "tls: {enabled: true}\n");
                 awaitTls(shop, true);
                 shop.awaitHealthy();
@@ -120,8 +118,7 @@ class TlsIT {
                 shop.apply(spec);
                 awaitTls(shop, false);
                 // The RedisCluster is healthy for a moment before the pods are replaced once more.
-                await("no pod mounts a certificate")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("no pod mounts a certificate")
                         .until(() -> !shop.pods(Labels.REDIS).isEmpty()
                                 && shop.pods(Labels.REDIS).stream()
                                         .flatMap(pod -> pod.getSpec().getVolumes().stream())
@@ -132,7 +129,8 @@ class TlsIT {
                     // Nothing serves while the only pod restarts, and the restart takes longer under CPU load.
                     writer.assertNothingLost();
                 } else {
-                    writer.assertNothingLostAndNoErrors();
+                    writer.assertNoErrors();
+                    writer.assertNothingLost();
                 }
             }
         }
@@ -148,18 +146,16 @@ class TlsIT {
             shop.awaitHealthy();
             shop.awaitCondition("CertificatesValid", "True", "Valid");
             String before = shop.binding().get("ca.crt");
-            try (MovingWriter writer = new MovingWriter(shop)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, false)) {
                 shop.annotate("redtier.io/renew-authority", "2026");
-                await("the new authority signs")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the new authority signs")
                         .until(() -> !shop.binding().get("ca.crt").startsWith(before));
                 shop.awaitCondition("CertificatesValid", "True", "Valid");
                 shop.awaitHealthy();
 
                 String first = shop.binding().get("ca.crt").replaceFirst("(?s)(-----END CERTIFICATE-----\n).*", "$1");
                 // The condition may still tell of the former certificates.
-                await("all nodes have certificates of the new authority")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("all nodes have certificates of the new authority")
                         .ignoreExceptions()
                         .untilAsserted(() -> shop.status().getNodes().forEach(node -> {
                             try (Jedis jedis = new Jedis(
@@ -177,7 +173,8 @@ class TlsIT {
                                         .isEqualTo("PONG");
                             }
                         }));
-                writer.assertNothingLostAndNoErrors();
+                writer.assertNoErrors();
+                writer.assertNothingLost();
             }
         }
     }
@@ -191,20 +188,17 @@ class TlsIT {
             Map<String, String> binding = shop.binding();
             String identity = binding.get("tls.crt") + binding.get("tls.key");
 
-            await("nobody gets in without one")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> !isServed(shop, binding, ""));
+            eventually("nobody gets in without one").until(() -> !isServed(shop, binding, ""));
             assertThat(isServed(shop, binding, identity)).isTrue();
             shop.awaitHealthy();
             String killed = shop.status().getCurrentPrimary();
             shop.kill(killed);
-            await("replicas, sentinels and the operator have theirs")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> Labels.REPLICA.equals(shop.role(killed)));
+            eventually("replicas, sentinels and the operator have theirs")
+                    .until(() -> shop.role(killed), Labels.REPLICA::equals);
             shop.awaitHealthy();
 
             shop.apply(SPECS.get("Sentinel") + "version: \"7.0\"\ntls: {clientCertificates: None}\n");
-            await("everybody gets in again").atMost(ClusterUnderTest.PATIENCE).until(() -> isServed(shop, binding, ""));
+            eventually("everybody gets in again").until(() -> isServed(shop, binding, ""));
         }
     }
 
@@ -219,8 +213,7 @@ class TlsIT {
     }
 
     private static void awaitTls(ClusterUnderTest shop, boolean enabled) {
-        await("nodes speak " + (enabled ? "TLS" : "without TLS"))
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("nodes speak " + (enabled ? "TLS" : "without TLS"))
                 .until(() -> enabled == "true".equals(shop.binding().get("tls")));
     }
 

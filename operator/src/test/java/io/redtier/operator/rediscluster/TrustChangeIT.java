@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -35,7 +35,7 @@ class TrustChangeIT {
         String spec = "mode: Standalone\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi}\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "trust-standalone", spec + OWN)) {
             shop.awaitHealthy();
-            try (MovingWriter writer = new MovingWriter(shop)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, false)) {
                 String first = provide(shop);
                 shop.apply(spec + SECRET);
                 awaitCa(shop, first);
@@ -45,7 +45,8 @@ class TrustChangeIT {
 
                 shop.apply(spec + "tls: {clientCertificates: Optional}\n");
                 awaitAnotherCa(shop, second);
-                writer.assertNothingLostAndNoErrors();
+                writer.assertNoErrors();
+                writer.assertNothingLost();
             }
         }
     }
@@ -57,13 +58,12 @@ class TrustChangeIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "trust-window", spec + OWN)) {
             shop.awaitHealthy();
             String old = PresentedCertificates.signingCa(shop);
-            try (MovingWriter writer = new MovingWriter(shop, "confirmed-", 1)) {
+            try (WritingApp writer = WritingApp.startFollowingBinding(shop, true)) {
                 shop.annotate("redtier.io/renew-authority", "1");
                 shop.awaitCondition("CertificatesValid", "False", "ChangingCa");
                 shop.awaitCondition("MaintenancePending", "True", "Waiting");
-                await("the old CA stays in use, beyond the time for files")
+                eventually("the old CA stays in use, beyond the time for files")
                         .during(Duration.ofSeconds(20))
-                        .atMost(ClusterUnderTest.PATIENCE)
                         .until(() -> PresentedCertificates.areAllIssuedBy(shop, old));
                 failOver(shop);
 
@@ -81,9 +81,7 @@ class TrustChangeIT {
         shop.awaitHealthy();
         String killed = shop.status().getCurrentPrimary();
         shop.kill(killed);
-        await("a replica replaces " + killed)
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> Labels.REPLICA.equals(shop.role(killed)));
+        eventually("a replica replaces " + killed).until(() -> shop.role(killed), Labels.REPLICA::equals);
         shop.awaitHealthy();
     }
 
@@ -97,14 +95,12 @@ class TrustChangeIT {
     private static void awaitAnotherCa(ClusterUnderTest shop, String old) {
         awaitCa(
                 shop,
-                await("another CA signs")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("another CA signs")
                         .until(() -> PresentedCertificates.signingCa(shop), ca -> !ca.equals(old)));
     }
 
     private static void awaitCa(ClusterUnderTest shop, String ca) {
-        await("all pods present certificates of the new CA")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("all pods present certificates of the new CA")
                 .until(() -> PresentedCertificates.areAllIssuedBy(shop, ca));
         shop.awaitCondition("CertificatesValid", "True", "Valid");
         shop.awaitHealthy();

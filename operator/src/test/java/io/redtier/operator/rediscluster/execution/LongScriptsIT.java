@@ -8,8 +8,8 @@ import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.EmbeddedClusterResource;
-import io.redtier.operator.rediscluster.AcknowledgedWrites;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.operator.rediscluster.WritingApp;
 import io.redtier.testredis.Slow;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class LongScriptsIT {
         String spec = "mode: Cluster\nshards: 3\nreplicas: 1\ncluster: {nodeTimeout: 2s}\n" + SETTINGS;
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "script-write", spec)) {
             shop.awaitHealthy();
-            AcknowledgedWrites writes = new AcknowledgedWrites(shop);
+            WritingApp writes = WritingApp.ofShards(shop);
             writes.write(100, 1);
             NodeStatus primary = shop.status().getNodes().stream()
                     .filter(node -> node.getRole() == NodeRole.Primary)
@@ -80,7 +80,7 @@ class LongScriptsIT {
                     .filteredOn(node -> node.getPod().equals(primary.getPod()))
                     .singleElement()
                     .satisfies(node -> assertThat(node.getRole()).isEqualTo(NodeRole.Replica));
-            writes.assertNoneIsLost();
+            writes.awaitNothingLost();
         }
     }
 
