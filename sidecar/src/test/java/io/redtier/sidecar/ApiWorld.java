@@ -1,6 +1,6 @@
 package io.redtier.sidecar;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.api.ApiLimits;
@@ -114,7 +114,7 @@ final class ApiWorld implements AutoCloseable {
     }
 
     static ConditionFactory patiently() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(60));
+        return eventually().pollInterval(Duration.ofMillis(20));
     }
 
     int port() {
@@ -175,8 +175,9 @@ final class ApiWorld implements AutoCloseable {
                 new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8).substring(9));
     }
 
+    /** Excludes requests that end only because their {@code maxWait} does. */
     void awaitIdle() {
-        patiently().until(sidecar.localApi().server()::isIdle);
+        patiently().atMost(Duration.ofMinutes(1)).until(sidecar.localApi().server()::isIdle);
     }
 
     void awaitBusy() {

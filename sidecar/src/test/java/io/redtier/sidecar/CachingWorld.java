@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,8 +112,8 @@ final class CachingWorld implements AutoCloseable {
                 Redtier.builder().time(time).document(document()).commandTimeout(Duration.ofSeconds(10)),
                 load);
         sidecar.start();
-        await("Redis is connected to").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")
-                .contains("\"shop/shop\":true"));
+        eventually("Redis is connected to")
+                .until(() -> management("/health/ready").contains("\"shop/shop\":true"));
     }
 
     /** Caches for an hour, exactly. */
@@ -187,8 +188,7 @@ final class CachingWorld implements AutoCloseable {
                     PolicyDocuments.write(document()));
             jedis.publish(KeySchema.policyChannel(WORKLOAD), Long.toString(generation));
         }
-        await("it is in force").atMost(Duration.ofSeconds(60)).until(() -> management("/health/ready")
-                .contains("\"generation\":" + generation));
+        eventually("it is in force").until(() -> management("/health/ready").contains("\"generation\":" + generation));
     }
 
     /** As an app of the same policies does. */
@@ -240,17 +240,10 @@ final class CachingWorld implements AutoCloseable {
 
     /** Asks until the answer comes from the cache: it is stored a moment after it was sent. */
     HttpResponse<String> hit(String path, String... headers) {
-        HttpResponse<String>[] last = newArray();
-        await(path + " is stored").atMost(Duration.ofSeconds(30)).until(() -> {
-            last[0] = get(path, headers);
-            return status(last[0]).startsWith("redtier; hit");
-        });
-        return last[0];
-    }
-
-    @SuppressWarnings("unchecked")
-    private static HttpResponse<String>[] newArray() {
-        return (HttpResponse<String>[]) new HttpResponse<?>[1];
+        // After 30 s, the sidecar forgets that a response could not be shared.
+        return await(path + " is stored")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> get(path, headers), answer -> status(answer).startsWith("redtier; hit"));
     }
 
     /** Asks twice, and expects that the app was asked both times. */

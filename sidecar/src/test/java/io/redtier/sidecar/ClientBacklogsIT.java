@@ -49,7 +49,7 @@ class ClientBacklogsIT {
         for (Socket client : clients) {
             client.close();
         }
-        patiently().until(() -> sidecar.metric(RESERVED) == 0);
+        SidecarProcess.beforeTimeout().until(() -> sidecar.metric(RESERVED), value -> value == 0);
         assertThat(call(sidecar.port, "GET /ok", "")).startsWith("HTTP/1.1 200");
     }
 
@@ -80,7 +80,7 @@ class ClientBacklogsIT {
     void countsALeaseOfTheLocalApiUntilItExpires() throws IOException {
         for (int i = 0; i < 20; i++) {
             String read = "GET /v1/caches/values/keys/" + "k".repeat(1000) + i;
-            patiently().until(() -> call(sidecar.apiPort, read, "").contains("\"lease\""));
+            patiently().until(() -> call(sidecar.apiPort, read, ""), value -> value.contains("\"lease\""));
         }
 
         assertThat(sidecar.metric(RESERVED)).isGreaterThan(40_000);
@@ -96,7 +96,7 @@ class ClientBacklogsIT {
             }
         }
 
-        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\"") > 0);
+        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class ClientBacklogsIT {
         for (Socket client : clients.subList(1, clients.size())) {
             read(send(client, http2 ? HTTP2 : get("/pages/2", cookie)));
         }
-        patiently().until(() -> sidecar.metric("open_requests") == 0);
+        patiently().until(() -> sidecar.metric("open_requests"), value -> value == 0);
 
         assertThat(ApiWorld.status(send(first, get("/ok", "")))).isEqualTo(200);
     }

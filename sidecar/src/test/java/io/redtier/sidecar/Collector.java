@@ -1,6 +1,6 @@
 package io.redtier.sidecar;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -12,7 +12,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -109,7 +108,7 @@ final class Collector implements AutoCloseable {
 
     /** Waits for the span of a kind, such as SERVER, in a trace. */
     Span span(String trace, String kind) {
-        return await().atMost(Duration.ofSeconds(60))
+        return eventually()
                 .until(
                         () -> spans.stream()
                                 .filter(span -> span.trace.equals(trace) && span.kind.equals(kind))

@@ -96,7 +96,7 @@ class CompressedValuesMemoryIT {
                 .build();
         Matcher listening = patiently().until(() -> LISTENING.matcher(Files.readString(log)), Matcher::find);
         port = Integer.parseInt(listening.group(1));
-        patiently().until(() -> read("strings/keys/none?lease=false").body().contains("miss"));
+        patiently().until(() -> read("strings/keys/none?lease=false").body(), body -> body.contains("miss"));
     }
 
     @AfterEach
@@ -129,7 +129,7 @@ class CompressedValuesMemoryIT {
         assertThat(kept.bytes()).isEqualTo(large.bytes());
 
         java.cache(cache, RawJson.class).invalidateAll();
-        patiently().until(() -> read(cache + "/keys/large?lease=false").body().contains("miss"));
+        patiently().until(() -> read(cache + "/keys/large?lease=false").body(), body -> body.contains("miss"));
         assertThat(read(cache + "/keys/large").body()).contains("\"lease\"");
     }
 
@@ -180,7 +180,7 @@ class CompressedValuesMemoryIT {
     void aStaleValueIsReloadedAndServedAfterAFailedLoad() {
         put("stale", "large", value(24));
         put("stale", "fits", value(12));
-        patiently().until(() -> read("stale/keys/fits?lease=false").body().length() < 100);
+        patiently().until(() -> read("stale/keys/fits?lease=false").body().length(), value -> value < 100);
 
         String lease = new JsonObject(read("stale/keys/fits").body()).getString("lease");
         assertServed(call("DELETE", "stale/keys/fits/leases/" + lease + "?failed=true"), "stale", value(12));
@@ -198,7 +198,7 @@ class CompressedValuesMemoryIT {
         Matcher proxy = patiently().until(() -> PROXY.matcher(Files.readString(log)), Matcher::find);
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + proxy.group(1) + "/page"))
                 .build();
-        patiently().until(() -> cacheStatus(request, page).contains("hit"));
+        patiently().until(() -> cacheStatus(request, page), value -> value.contains("hit"));
 
         try (Jedis jedis = redis.connect()) {
             byte[] key = jedis.keys("app:pages:*/page*".getBytes(UTF_8)).stream()

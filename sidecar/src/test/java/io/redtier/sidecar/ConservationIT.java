@@ -1,6 +1,5 @@
 package io.redtier.sidecar;
 
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import io.redtier.sidecar.recovery.Topology;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,8 @@ class ConservationIT {
         assertThat(outcomes.values()).contains(Outcome.values());
         assertThat(outcomes.keySet().stream().filter(world::hasReachedTheApp).map(outcomes::get))
                 .doesNotContain(Outcome.REJECTED);
-        await().atMost(PATIENCE.dividedBy(2)).untilAsserted(() -> {
+        // Ends before the timeout of unfinished requests, which would also release them.
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             SoftAssertions softly = new SoftAssertions();
             softly.assertThat(world.permits()).as("permits held").isZero();
             softly.assertThat(world.openRequests()).as("open requests").isZero();

@@ -1,7 +1,6 @@
 package io.redtier.sidecar;
 
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -143,7 +142,7 @@ final class ConservationWorld implements AutoCloseable {
     }
 
     private void awaitGeneration() {
-        await().atMost(PATIENCE).until(() -> Stream.concat(
+        eventually().until(() -> Stream.concat(
                         Stream.of(gateway.service.managementPort()),
                         sidecars.stream().map(Sidecar::managementPort))
                 .map(port -> gateway.get(port, "/health/live").body())

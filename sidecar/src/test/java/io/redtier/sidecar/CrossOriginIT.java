@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +168,7 @@ class CrossOriginIT {
         world.change("pages", CachingWorld.cache("/pages/*"));
         try (Jedis redis = new Jedis(world.redis.host(), 6379)) {
             String key = KeySchema.reportsKey(new Workload("shop", "Deployment", "hello"));
-            await("the report names it").atMost(Duration.ofSeconds(60)).until(() -> redis.hvals(key).stream()
+            eventually("the report names it").until(() -> redis.hvals(key).stream()
                     .flatMap(report -> InstanceReport.read(report).stream())
                     .anyMatch(report -> report.untrustedProxies().equals(List.of("127.0.0.1"))));
         }

@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.redtier.runtime.CacheSteps;
@@ -135,8 +135,7 @@ class DeclaredCredentialsIT {
                         .withHttp(new HttpCaching(
                                 List.of("GET"), List.of("/listed/**"), List.of(), null, List.of("X-Branch"))));
 
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> world.get("/listed/me").body().equals("for null"));
+        eventually().until(() -> world.get("/listed/me").body(), "for null"::equals);
         assertThat(world.hit("/listed/me").body()).isEqualTo("for null");
         assertThat(world.get("/listed/me", "X-Branch", "bob").body()).isEqualTo("for bob");
     }
@@ -153,15 +152,13 @@ class DeclaredCredentialsIT {
                 new ResponseCacheControl(HOUR.toMillis(), 0, 0, false, false),
                 List.of(),
                 "");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> older.put(world.uri("").getAuthority() + "/c/old", ofAnn, HOUR));
+        eventually().until(() -> older.put(world.uri("").getAuthority() + "/c/old", ofAnn, HOUR));
         world.origin.answer("/c/old", "X-Any", "a");
         String before = world.hit("/c/old").body();
         assertThat(before).startsWith("answer");
 
         assertThat(older.put("#/c/old", new PathVersion("older"), HOUR)).isTrue();
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> !world.get("/c/old").body().equals(before));
+        eventually().until(() -> !world.get("/c/old").body().equals(before));
 
         world.send("POST", "/c/old");
         assertThat(older.findLatest("#/c/old").value())

@@ -1,10 +1,9 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ServiceWorld.HOST;
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static io.redtier.sidecar.ServiceWorld.header;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
@@ -70,7 +69,7 @@ class GatewayPlansIT {
                         "monthly",
                         "{'algorithm':'CalendarWindow','calendar':{'period':'Month'},'rate':{'limit':3},'key':[{'from':'Header','name':'X-Key','secret':true}]}")
                 .limit("quota", "tokens", "{'rate':{'limit':1,'window':'1h'},'responseCost':{'header':'X-Cost'}}"));
-        await().atMost(PATIENCE)
+        eventually()
                 .until(() -> world.check("192.0.2.1", "/closed", AUTHORIZATION, token("'sub':'first'"))
                                 .statusCode()
                         != 401);
@@ -196,12 +195,14 @@ class GatewayPlansIT {
                 .document(world.documents.ofWorkload("claim"))
                 .commandTimeout(Duration.ofSeconds(10))
                 .build()) {
-            await().atMost(PATIENCE).until(() -> app.limiter()
-                    .peek(request(carol, ""))
-                    .limits()
-                    .get(0)
-                    .subject()
-                    .equals("carol"));
+            eventually()
+                    .until(
+                            () -> app.limiter()
+                                    .peek(request(carol, ""))
+                                    .limits()
+                                    .get(0)
+                                    .subject(),
+                            "carol"::equals);
 
             assertThat(app.limiter()
                             .check(request(token("'sub':'dave'"), ticket))

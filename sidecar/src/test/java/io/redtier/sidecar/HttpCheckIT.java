@@ -1,10 +1,9 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ServiceWorld.HOST;
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static io.redtier.sidecar.ServiceWorld.header;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.document.InstanceReport;
@@ -252,14 +251,12 @@ class HttpCheckIT {
         world.publish();
         try (Jedis redis = world.jedis()) {
             String key = KeySchema.reportsKey(new Workload("shop", "RateLimitService", "gateway"));
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(redis.hvals(key)).anySatisfy(json -> {
-                        InstanceReport report = InstanceReport.read(json).orElseThrow();
-                        assertThat(report.gateway().policies()).contains("shop/shadow");
-                        assertThat(report.gateway().lastError()).contains("X-Forwarded-Uri");
-                        assertThat(report.limits().get("shadow/per-ip").topKeys())
-                                .containsKey(client);
-                    }));
+            eventually().untilAsserted(() -> assertThat(redis.hvals(key)).anySatisfy(json -> {
+                InstanceReport report = InstanceReport.read(json).orElseThrow();
+                assertThat(report.gateway().policies()).contains("shop/shadow");
+                assertThat(report.gateway().lastError()).contains("X-Forwarded-Uri");
+                assertThat(report.limits().get("shadow/per-ip").topKeys()).containsKey(client);
+            }));
         }
     }
 
@@ -287,7 +284,7 @@ class HttpCheckIT {
         world.documents.route("/new", "new").limit("new", "per-ip", "{}");
         world.publish();
 
-        await().atMost(PATIENCE).until(() -> world.check(client, "/new").statusCode() == 429);
+        eventually().until(() -> world.check(client, "/new").statusCode(), code -> code == 429);
     }
 
     /** The operator publishes this document while all policies of a running service are rejected. */
@@ -310,13 +307,13 @@ class HttpCheckIT {
                 service -> world.get(service.managementPort(), "/health/ready").statusCode();
 
         try (RateLimitService running = ServiceWorld.start(directory, Duration.ZERO)) {
-            await().atMost(PATIENCE).until(() -> check.apply(running) == 429);
+            eventually().until(() -> check.apply(running), value -> value == 429);
             Files.move(Files.write(directory.resolve("next"), empty), file, StandardCopyOption.ATOMIC_MOVE);
-            await().atMost(PATIENCE).until(() -> check.apply(running) == 200);
+            eventually().until(() -> check.apply(running), value -> value == 200);
             assertThat(readiness.apply(running)).isEqualTo(200);
         }
         try (RateLimitService restarted = ServiceWorld.start(directory, Duration.ZERO)) {
-            await().atMost(PATIENCE).until(() -> readiness.apply(restarted) == 200);
+            eventually().until(() -> readiness.apply(restarted), value -> value == 200);
             assertThat(check.apply(restarted)).isEqualTo(200);
         }
     }
@@ -333,7 +330,7 @@ class HttpCheckIT {
                         .route("/", "p")
                         .limit("p", "l", "{}")
                         .ofService(1));
-        await().atMost(PATIENCE).until(() -> readiness.get() == 200);
+        eventually().until(readiness::get, value -> value == 200);
         String head = "GET /check/ext-authz/ HTTP/1.1\r\nHost: example.org\r\nX-Forwarded-For: 198.51.100.1\r\n\r\n";
 
         try (RawClient gateway = new RawClient(second.httpPort())) {

@@ -1,6 +1,6 @@
 package io.redtier.sidecar;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -60,7 +60,7 @@ class HttpContractIT {
         HttpClient client = HttpClient.newHttpClient();
         URI uri = URI.create("http://127.0.0.1:" + sidecar.managementPort() + "/health/ready");
         HttpRequest ready = HttpRequest.newBuilder(uri).build();
-        await().atMost(Duration.ofSeconds(60)).until(() -> client.send(ready, HttpResponse.BodyHandlers.ofString())
+        eventually().until(() -> client.send(ready, HttpResponse.BodyHandlers.ofString())
                 .body()
                 .contains("\"a/a\":true"));
     }

@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.HttpCaching;
@@ -9,7 +9,6 @@ import io.redtier.runtime.document.LimitEntry;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -106,8 +105,7 @@ class IgnoredRequestPartsIT {
                 .end());
 
         // The first tracked link gets the stale page, and its revalidation finds the redirect.
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> world.get("/kept?fbclid=1").statusCode() == 301);
+        eventually().until(() -> world.get("/kept?fbclid=1").statusCode(), code -> code == 301);
 
         assertThat(world.get("/kept").statusCode()).isEqualTo(200);
     }

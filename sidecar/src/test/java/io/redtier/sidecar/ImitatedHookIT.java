@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import io.redtier.sidecar.api.ApiLimits;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +27,8 @@ class ImitatedHookIT {
             world.management("/health/quiet?longest=0s&exit=true");
             world.java.queue("mails", String.class).add("hello");
 
-            ApiWorld.patiently().until(() -> !app.received.isEmpty());
+            // Ends before the allowance for pauses does, which is two minutes.
+            ApiWorld.patiently().atMost(Duration.ofMinutes(1)).until(() -> !app.received.isEmpty());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,9 +63,9 @@ class IssuerKeysIT {
             assertThat(rejected.body()).contains("issuer-keys-unavailable", "\"retryAfterSeconds\":5");
 
             issuer.publish(KEY);
-
+            // A retry must fetch the keys, not the refresh after a minute.
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> get(sidecar.port(), "/x").statusCode() == 200);
+                    .until(() -> get(sidecar.port(), "/x").statusCode(), code -> code == 200);
             assertThat(get(sidecar.managementPort(), READY).statusCode()).isEqualTo(200);
         }
     }
@@ -74,7 +75,7 @@ class IssuerKeysIT {
         ServiceConfig config = new ServiceConfig("127.0.0.1", 0, 0, 0, Duration.ZERO, Duration.ZERO);
         try (RateLimitService service = new RateLimitService(config, withoutKeys())) {
             service.start();
-            HttpResponse<String> connected = await().atMost(Duration.ofMinutes(1))
+            HttpResponse<String> connected = eventually()
                     .until(() -> get(service.managementPort(), READY), state -> state.body()
                             .contains("\"shop/shop\":true"));
 

@@ -134,9 +134,9 @@ class JobDeliveryIT {
         // Alone, because a job does not time out while it may be waiting behind others.
         add("slow", "silent", "1");
         awaitState("slow", "silent", "dead");
-        patiently().until(() -> app.received.size() == 1);
+        patiently().until(() -> app.received.size(), size -> size == 1);
         IntStream.range(0, 5).forEach(i -> add("mails", "m" + i, "1"));
-        patiently().until(() -> app.received.size() == 4);
+        patiently().until(() -> app.received.size(), size -> size == 4);
         String running = app.received.get(1).getString("id");
 
         assertThat(world.call("POST", "queues/mails/jobs/" + running + "/progress?percent=40")
@@ -163,7 +163,7 @@ class JobDeliveryIT {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
 
         IntStream.range(0, 3).forEach(i -> add("mails", "m" + i, "1"));
-        patiently().until(() -> app.received.size() == 3);
+        patiently().until(() -> app.received.size(), size -> size == 3);
 
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> !before.contains(thread))
@@ -202,7 +202,7 @@ class JobDeliveryIT {
         };
         app.listen();
         add("once", "running", "1");
-        patiently().until(() -> app.received.size() == 1);
+        patiently().until(() -> app.received.size(), size -> size == 1);
 
         assertThat(world.management("/health/quiet?longest=0s&exit=true")).contains("false");
         add("once", "late", "1");
@@ -225,7 +225,7 @@ class JobDeliveryIT {
         };
         app.listen();
         add("once", "long", "1");
-        patiently().until(() -> app.received.size() == 1);
+        patiently().until(() -> app.received.size(), size -> size == 1);
         assertThat(world.management("/health/quiet?longest=0s&jobs=100ms")).contains("false");
 
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(finish::countDown);

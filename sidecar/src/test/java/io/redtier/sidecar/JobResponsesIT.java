@@ -67,7 +67,7 @@ class JobResponsesIT {
         add("once", "second");
         try (Socket kept = accept()) {
             respond(kept, "200 ");
-            patiently().until(() -> kept.getInputStream().available() > 0);
+            patiently().until(() -> kept.getInputStream().available(), value -> value > 0);
         }
 
         try (Socket next = accept()) {
@@ -94,7 +94,7 @@ class JobResponsesIT {
         add("once", "long");
         try (Socket first = accept()) {
             add("twice", "behind");
-            patiently().until(() -> state("twice", "behind").equals("running"));
+            patiently().until(() -> state("twice", "behind"), "running"::equals);
             patiently()
                     .during(Duration.ofSeconds(3))
                     .atMost(Duration.ofSeconds(10))

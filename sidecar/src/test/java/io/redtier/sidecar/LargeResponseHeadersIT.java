@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry.Tags;
@@ -128,8 +128,7 @@ class LargeResponseHeadersIT {
         world.hit("/plain/stale");
         origin.answer("/plain/stale", "X-Large", TOO_LARGE);
 
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> world.get("/plain/stale").statusCode() == 502);
+        eventually().until(() -> world.get("/plain/stale").statusCode(), code -> code == 502);
     }
 
     @Test

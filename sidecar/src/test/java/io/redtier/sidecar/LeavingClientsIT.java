@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ class LeavingClientsIT {
         URI page = world.uri("/c/left");
         try (RawClient leaving = new RawClient(page.getPort())) {
             leaving.send("GET /c/left HTTP/1.1\r\nHost: " + page.getAuthority() + "\r\n\r\n");
-            await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> !held.isEmpty());
+            eventually("the app is asked").until(() -> !held.isEmpty());
         }
         assertThat(Stream.of(world.get("/c/left")).map(HttpResponse::body)).containsExactly("second");
     }
@@ -77,8 +76,8 @@ class LeavingClientsIT {
             for (int i = 0; i < 20; i++) {
                 others.add(world.client.sendAsync(request, BodyHandlers.ofString()));
             }
-            await("they wait").atMost(Duration.ofSeconds(30)).until(() -> world.management("/metrics")
-                    .contains("redtier_sidecar_open_requests 21.0"));
+            eventually("they wait")
+                    .until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 21.0"));
         }
         for (CompletableFuture<HttpResponse<String>> other : others) {
             assertThat(other.get(60, TimeUnit.SECONDS).body()).isEqualTo("whole");

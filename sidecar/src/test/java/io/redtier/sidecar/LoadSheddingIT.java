@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.proxy.LoadLimits;
+import io.redtier.testredis.Waits;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -30,7 +32,6 @@ import org.junit.jupiter.api.Timeout;
 /** The sidecar sheds load at each of its limits, and serves again when the load is gone. */
 @Timeout(180)
 class LoadSheddingIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Buffer PART = Buffer.buffer(new byte[32 << 10]);
 
     private final Vertx vertx = Vertx.vertx();
@@ -52,15 +53,15 @@ class LoadSheddingIT {
     void answers503WhileTooManyRequestsAreInFlight() throws IOException {
         start(new LoadLimits(100, 2, 100, 100));
         Socket first = send("/hold");
-        await().atMost(PATIENCE).until(() -> held.size() == 1);
+        eventually().until(held::size, size -> size == 1);
         send("/hold");
-        await().atMost(PATIENCE).until(() -> held.size() == 2);
+        eventually().until(held::size, size -> size == 2);
 
         assertThat(head(send("/"))).contains(" 503 ").containsIgnoringCase("retry-after: 1");
 
         held.get(0).response().end();
         assertThat(head(first)).contains(" 200 ");
-        await().atMost(PATIENCE).until(() -> head(send("/")).contains(" 200 "));
+        eventually().until(() -> head(send("/")), value -> value.contains(" 200 "));
     }
 
     @Test
@@ -72,7 +73,7 @@ class LoadSheddingIT {
         assertThat(head(send("/"))).isEmpty();
 
         first.close();
-        await().atMost(PATIENCE).until(() -> head(send("/")).contains(" 200 "));
+        eventually().until(() -> head(send("/")), value -> value.contains(" 200 "));
     }
 
     @Test
@@ -82,9 +83,10 @@ class LoadSheddingIT {
             send("/endless");
         }
 
-        await().atMost(PATIENCE).during(Duration.ofSeconds(1)).until(() -> aborted.size() == 3);
+        eventually().during(Duration.ofSeconds(1)).until(aborted::size, size -> size == 3);
 
         assertThat(head(send("/"))).contains(" 200 ");
+        assertThat(aborted).hasSize(3);
     }
 
     @Test
@@ -92,14 +94,17 @@ class LoadSheddingIT {
         start(new LoadLimits(10_000, 10_000, 10_000, 2));
         HttpClient client = KeptClients.keep(vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(10_000)));
 
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
-            client.request(HttpMethod.POST, sidecar.port(), "127.0.0.1", "/hold")
-                    .onSuccess(upload -> {
-                        upload.connection().closeHandler(closed -> aborted.add("upload"));
-                        fill(upload.setChunked(true));
-                    });
-            return !aborted.isEmpty();
-        });
+        // Ends before the timeout of unfinished requests, which would also close an upload.
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    client.request(HttpMethod.POST, sidecar.port(), "127.0.0.1", "/hold")
+                            .onSuccess(upload -> {
+                                upload.connection().closeHandler(closed -> aborted.add("upload"));
+                                fill(upload.setChunked(true));
+                            });
+                    return !aborted.isEmpty();
+                });
 
         assertThat(held).hasSizeGreaterThanOrEqualTo(2);
         assertThat(head(send("/"))).contains(" 200 ");
@@ -143,7 +148,7 @@ class LoadSheddingIT {
     private Socket send(String path) throws IOException {
         Socket client = new Socket("127.0.0.1", sidecar.port());
         clients.add(client);
-        client.setSoTimeout((int) PATIENCE.toMillis());
+        client.setSoTimeout((int) Waits.LIMIT.toMillis());
         client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: app\r\n\r\n").getBytes(US_ASCII));
         return client;
     }

@@ -40,7 +40,7 @@ class LocalApiCachesIT {
             caches.hashes.ttl=1h
             caches.hashes.storage.format=hash
             caches.near.ttl=1h
-            caches.near.near-cache.ttl=1m
+            caches.near.near-cache.ttl=1h
             caches.near.storage.compress-above=64
             caches.hasty.ttl=1h
             caches.hasty.stampede-protection.lease=300ms
@@ -92,7 +92,7 @@ class LocalApiCachesIT {
         assertThat(world.call("GET", "caches/" + name + "/keys/java").body().replaceAll("\\s+([,}])", "$1"))
                 .isEqualTo("{\"status\":\"hit\",\"value\":" + TEA_JSON + "}");
         cache.invalidate("api");
-        patiently().until(() -> peek(path).equals("miss"));
+        patiently().until(() -> peek(path), "miss"::equals);
     }
 
     @Test
@@ -123,7 +123,7 @@ class LocalApiCachesIT {
             redis.configSet("min-replicas-to-write", "1");
             try {
                 put = world.start("PUT", path + "?tag=carts", "2");
-                patiently().until(() -> redis.info("errorstats").contains("NOREPLICAS"));
+                patiently().until(() -> redis.info("errorstats"), value -> value.contains("NOREPLICAS"));
             } finally {
                 redis.configSet("min-replicas-to-write", "0");
             }
@@ -132,7 +132,7 @@ class LocalApiCachesIT {
         assertThat(put.join().get("stored")).isEqualTo("true");
         assertThat(world.call("GET", path).get("value")).isEqualTo("2");
         world.java.invalidateTags(List.of("carts"));
-        patiently().until(() -> peek(path).equals("miss"));
+        patiently().until(() -> peek(path), "miss"::equals);
     }
 
     @Test
@@ -195,13 +195,13 @@ class LocalApiCachesIT {
     void anExpiredLeaseStoresNothing() {
         String path = "caches/hasty/keys/1";
         String expired = lease(path);
-        patiently().until(() -> world.call("GET", path).get("status").equals("miss"));
+        patiently().until(() -> world.call("GET", path).get("status"), "miss"::equals);
 
         Reply late = world.call("PUT", path + "?lease=" + expired, "1");
 
         assertThat(late.status() == 409 || late.get("stored").equals("false")).isTrue();
         patiently()
-                .until(() -> world.call("PUT", path + "?lease=" + expired, "1").status() == 409);
+                .until(() -> world.call("PUT", path + "?lease=" + expired, "1").status(), code -> code == 409);
         assertThat(peek(path)).isEqualTo("miss");
     }
 
@@ -255,7 +255,7 @@ class LocalApiCachesIT {
         assertThat(world.call("GET", path).body()).isEqualTo("{\"status\":\"hit\",\"value\":null}");
         assertThat(peek(path)).isEqualTo("hit");
         assertThat(world.call("PUT", path + "?ttl=200ms", "1").get("stored")).isEqualTo("true");
-        patiently().until(() -> peek(path).equals("miss"));
+        patiently().until(() -> peek(path), "miss"::equals);
     }
 
     @Test

@@ -35,7 +35,7 @@ class LocalApiFaultsIT {
             queues.retried.backoff.initial=10ms
             queues.results.workers=8
             caches.stale.ttl=1h
-            caches.stale.near-cache.ttl=1m
+            caches.stale.near-cache.ttl=1h
             caches.stale.on-redis-failure.mode=serve-stale
             caches.stale.on-redis-failure.stale-for=10m
             """;
@@ -124,7 +124,7 @@ class LocalApiFaultsIT {
         };
         app.listen();
         add("retried", "1");
-        patiently().until(() -> app.received.size() == 2);
+        patiently().until(() -> app.received.size(), size -> size == 2);
 
         assertThat(world.call("POST", "queues/retried/jobs/1/progress?attempt=1")
                         .problem())
@@ -163,7 +163,7 @@ class LocalApiFaultsIT {
         });
 
         world.redis.close();
-        patiently().until(() -> world.management("/health/ready").contains("redis\":false"));
+        patiently().until(() -> world.management("/health/ready"), text -> text.contains("redis\":false"));
 
         patiently().untilAsserted(() -> assertThat(
                         world.call("GET", "caches/stale/keys/1").body())

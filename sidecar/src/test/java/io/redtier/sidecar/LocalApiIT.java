@@ -31,7 +31,7 @@ import redis.clients.jedis.Jedis;
 class LocalApiIT {
     private static final String POLICIES = """
             locks.payment.fencing=true
-            locks.payment.lease=30s
+            locks.payment.lease=10m
             locks.patient.max-wait=60s
             locks.patient.lease=30s
             locks.short.lease=1s

@@ -135,9 +135,7 @@ class LocalApiLeasesAndBulkIT {
         world.call("POST", "queues/done/jobs?id=later&delay=1h", "1");
         world.call("POST", "queues/done/jobs?id=now", "1");
         try (Workers workers = world.java.queue("done", Integer.class).work(job -> {})) {
-            patiently().until(() -> world.call("GET", "queues/done/jobs/now")
-                    .get("state")
-                    .equals("completed"));
+            patiently().until(() -> world.call("GET", "queues/done/jobs/now").get("state"), "completed"::equals);
         }
 
         assertThat(world.call("DELETE", "queues/done/jobs/later").status()).isEqualTo(204);

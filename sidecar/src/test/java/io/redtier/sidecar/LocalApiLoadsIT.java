@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalApiLoadsIT {
     private static final String POLICIES = """
             caches.shared.ttl=1h
-            caches.shared.stampede-protection.lease=100s
+            caches.shared.stampede-protection.lease=10m
+            caches.shared.stampede-protection.max-wait=10m
             caches.hasty.ttl=1h
             caches.hasty.stampede-protection.lease=200ms
             caches.hasty.stampede-protection.max-wait=0s
@@ -57,13 +58,14 @@ class LocalApiLoadsIT {
     private static List<CompletableFuture<Reply>> waiting(String key) {
         var reads =
                 IntStream.range(0, 5).mapToObj(i -> world.start("GET", key, "")).toList();
+        patiently().until(() -> world.management("/metrics"), text -> text.contains("waiting{cache=\"shared\"} 5."));
         patiently().during(Duration.ofSeconds(1)).until(() -> reads.stream().noneMatch(CompletableFuture::isDone));
         return new ArrayList<>(reads);
     }
 
     /** Removes the one read that has got the next lease. */
     private static String nextLease(List<CompletableFuture<Reply>> reads) {
-        patiently().until(() -> reads.stream().filter(CompletableFuture::isDone).count() == 1);
+        patiently().until(() -> reads.stream().filter(CompletableFuture::isDone).count(), count -> count == 1);
         Reply first =
                 reads.stream().filter(CompletableFuture::isDone).toList().get(0).join();
         reads.removeIf(CompletableFuture::isDone);

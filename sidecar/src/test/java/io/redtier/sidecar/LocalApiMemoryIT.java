@@ -77,7 +77,7 @@ class LocalApiMemoryIT {
         sidecar = builder.start();
         Matcher listening = patiently().until(() -> LISTENING.matcher(Files.readString(log)), Matcher::find);
         port = Integer.parseInt(listening.group(1));
-        patiently().until(() -> call("GET", "queues/mails", "").startsWith("HTTP/1.1 200"));
+        patiently().until(() -> call("GET", "queues/mails", ""), value -> value.startsWith("HTTP/1.1 200"));
     }
 
     @AfterEach
@@ -131,7 +131,7 @@ class LocalApiMemoryIT {
             String channel = patiently()
                     .until(() -> jedis.pubsubChannels("*mails*events*"), found -> !found.isEmpty())
                     .get(0);
-            patiently().until(() -> jedis.pubsubNumSub(channel).get(channel) == LIMITS.streams());
+            patiently().until(() -> jedis.pubsubNumSub(channel).get(channel), value -> value == LIMITS.streams());
             String event = "{\"type\":\"Completed\",\"id\":\"1\",\"attempt\":1,\"progress\":0}";
             for (int i = 0; i < 5000; i++) {
                 jedis.publish(channel, i < 100 ? event + "\n\"" + "x".repeat(60_000) + '"' : event);

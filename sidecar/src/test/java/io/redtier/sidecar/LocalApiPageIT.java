@@ -123,7 +123,7 @@ class LocalApiPageIT {
             Stream.of("mail-1", "mail-2")
                     .forEach(id -> mails.add(
                             NewJob.of(RawJson.parse("{\"to\":\"bob\"}")).withId(id)));
-            ApiWorld.patiently().until(() -> mails.stats().dead() == 2);
+            ApiWorld.patiently().until(() -> mails.stats().dead(), count -> count == 2);
         }
     }
 

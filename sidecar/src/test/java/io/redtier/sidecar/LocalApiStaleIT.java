@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalApiStaleIT {
     private static final String POLICIES = """
             caches.c.ttl=1h
-            caches.c.stampede-protection.lease=100s
+            caches.c.stampede-protection.lease=10m
             caches.c.stale-if-error.fresh-for=1ms
             caches.c.stale-if-error.retry-after=10m
             caches.c.stale-if-error.answers=java.lang.SecurityException

@@ -43,7 +43,7 @@ class LocalApiTracingIT {
             });
             sidecar.start(1, ApiLimits.DEFAULT);
             port = sidecar.localApi().server().port();
-            patiently().until(() -> call("GET", "queues/mails", "", "nonsense") == 200);
+            patiently().until(() -> call("GET", "queues/mails", "", "nonsense"), value -> value == 200);
 
             assertThat(call("PUT", "caches/products/keys/secret", "1", "nonsense"))
                     .isLessThan(300);

@@ -64,7 +64,7 @@ final class MissInstance implements AutoCloseable {
                 builder(redis));
         sidecar.start(2, ApiLimits.DEFAULT);
         Instances.awaitConnected(library);
-        ApiWorld.patiently().until(() -> management("/health/ready").contains("\"shop/shop\":true"));
+        ApiWorld.patiently().until(() -> management("/health/ready"), text -> text.contains("\"shop/shop\":true"));
     }
 
     private static Redtier.Builder builder(String redis) {

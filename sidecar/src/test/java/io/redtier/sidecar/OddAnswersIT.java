@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.sidecar.config.SidecarConfig;
 import io.vertx.core.MultiMap;
@@ -183,8 +183,8 @@ class OddAnswersIT {
                 .as("of HTTP/2")
                 .isInstanceOf(IOException.class);
         URI metrics = URI.create("http://127.0.0.1:" + sidecar.managementPort() + "/metrics");
-        await("nothing is served any more").atMost(Duration.ofSeconds(60)).until(() -> new String(
-                        metrics.toURL().openStream().readAllBytes(), StandardCharsets.UTF_8)
-                .contains("redtier_sidecar_open_requests 0.0"));
+        eventually("nothing is served any more")
+                .until(() -> new String(metrics.toURL().openStream().readAllBytes(), StandardCharsets.UTF_8)
+                        .contains("redtier_sidecar_open_requests 0.0"));
     }
 }

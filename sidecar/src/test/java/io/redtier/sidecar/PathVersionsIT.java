@@ -3,6 +3,7 @@ package io.redtier.sidecar;
 import static io.redtier.runtime.testing.MemoryFaults.limit;
 import static io.redtier.runtime.testing.MemoryFaults.reachReserve;
 import static io.redtier.runtime.testing.MemoryFaults.used;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,7 +56,7 @@ class PathVersionsIT {
         world.get("/p/private");
         assertThat(redis.ttl("hello:pages:{#/p/private}")).isLessThan(60);
         world.hit(PAGE);
-        await().untilAsserted(() -> assertThat(redis.ttl(VERSION)).isBetween(3600L, 3660L));
+        eventually().untilAsserted(() -> assertThat(redis.ttl(VERSION)).isBetween(3600L, 3660L));
         assertThat(redis.getrange(VERSION, -128, -1))
                 .as("what the operator evicts")
                 .contains("dmarkx,initial-");
@@ -86,7 +87,9 @@ class PathVersionsIT {
         useMostOfTheReserve();
         assertThat(CachingWorld.status(world.get(PAGE))).contains("detail=no-memory");
         world.send("POST", "/p/1");
-        await().untilAsserted(() -> assertThat(redis.keys("hello:pages:*")).isEmpty());
+        // Ends before a version expires.
+        await().atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(redis.keys("hello:pages:*")).isEmpty());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.LimitEntry;
@@ -88,8 +88,7 @@ class PermitsAndCostsIT {
     }
 
     private static String awaitPermit(String user) {
-        return await().atMost(Duration.ofMinutes(1))
-                .until(() -> get("/ok?user=" + user), answer -> answer.startsWith("HTTP/1.1 200"));
+        return eventually().until(() -> get("/ok?user=" + user), answer -> answer.startsWith("HTTP/1.1 200"));
     }
 
     @Test
@@ -99,7 +98,7 @@ class PermitsAndCostsIT {
             HttpServerRequest request = requests.poll(1, TimeUnit.MINUTES);
             request.response().setChunked(true).putHeader("X-Cost", "500").write("first");
             assertThat(client.readTo("first")).doesNotContainIgnoringCase("X-Cost");
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(get("/ok?user=ann"))
+            eventually().untilAsserted(() -> assertThat(get("/ok?user=ann"))
                     .startsWith("HTTP/1.1 429")
                     .contains("\"running\";r=0", "\"tokens\";r=0"));
 
@@ -228,9 +227,8 @@ class PermitsAndCostsIT {
         try (Sidecar sidecar = new Sidecar(
                 config, Redtier.builder().document(world.document()).commandTimeout(Duration.ofSeconds(10)))) {
             sidecar.start();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> RawClient.ask(sidecar.managementPort(), "GET", "/health/ready")
-                            .contains("\"shop/shop\":true"));
+            eventually().until(() -> RawClient.ask(sidecar.managementPort(), "GET", "/health/ready")
+                    .contains("\"shop/shop\":true"));
             HttpClientResponse response = KeptClients.keep(vertx.createHttpClient(new HttpClientOptions()
                             .setProtocolVersion(HttpVersion.HTTP_2)
                             .setHttp2ClearTextUpgrade(false)))
@@ -306,8 +304,7 @@ class PermitsAndCostsIT {
     void aResponseOfTheSidecarItselfIsRefunded() {
         world.origin.answer("/login/crash", request -> request.connection().close());
         for (int i = 0; i < 3; i++) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> get("/login/crash?user=leo").startsWith("HTTP/1.1 502"));
+            eventually().until(() -> get("/login/crash?user=leo"), value -> value.startsWith("HTTP/1.1 502"));
         }
     }
 

@@ -1,9 +1,8 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ServiceWorld.HOST;
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.Redtier;
@@ -50,7 +49,7 @@ class ProbeIT {
                             .commandTimeout(Duration.ofSeconds(10)));
             PODS.add(pod);
             pod.start();
-            await().atMost(PATIENCE).until(() -> world.get(pod.managementPort(), "/health/live")
+            eventually().until(() -> world.get(pod.managementPort(), "/health/live")
                     .body()
                     .contains("\"shop/shop\":true"));
         }
@@ -147,7 +146,7 @@ class ProbeIT {
         check(PODS.get(0), "alias.example.com", "/api/items");
 
         try (Jedis redis = world.jedis()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(redis.keys("redtier:reports:*").stream()
+            eventually().untilAsserted(() -> assertThat(redis.keys("redtier:reports:*").stream()
                             .flatMap(key -> redis.hvals(key).stream())
                             .flatMap(json -> InstanceReport.read(json).stream())
                             .map(InstanceReport::gateway)

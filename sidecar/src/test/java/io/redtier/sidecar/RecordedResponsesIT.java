@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.recording.format.CacheEvent;
 import io.redtier.runtime.recording.format.CacheEvent.Kind;
@@ -44,8 +44,7 @@ class RecordedResponsesIT {
             world.isNotStored("/private");
             world.sidecar.close();
 
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> !recorded.uploads().isEmpty());
+            eventually().until(() -> !recorded.uploads().isEmpty());
             CacheSample sample = recorded.uploads().get(0).caches().get(0);
             List<CacheEvent> loads = sample.events().stream()
                     .filter(event -> event.kind() == Kind.LOAD)

@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ServiceWorld.header;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
@@ -125,8 +125,7 @@ class RejectedRequestsIT {
             full.start();
             assertThat(world.get(full.port(), "/", TICKET, ticket).statusCode()).isEqualTo(503);
 
-            await().atMost(ServiceWorld.PATIENCE)
-                    .untilAsserted(() -> assertThat(remaining(client)).containsOnly(9L));
+            eventually().untilAsserted(() -> assertThat(remaining(client)).containsOnly(9L));
         }
     }
 

@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -119,7 +120,7 @@ class ReloadsIT {
         assertThat(status(world.send(method, path, CONTROL, directive))).startsWith("redtier; hit");
 
         HttpServerRequest unanswered = held.take();
-        eventually().until(() -> unanswered.response().closed());
+        promptly().until(() -> unanswered.response().closed());
         assertThat(world.get("/brief/missing").statusCode()).isEqualTo(404);
         assertThat(origin.asked(path)).isEqualTo(2);
     }
@@ -188,7 +189,7 @@ class ReloadsIT {
         for (String[] reload : RELOADS) {
             assertThat(world.get(path, reload).statusCode()).isEqualTo(status);
         }
-        eventually().until(() -> world.get(path).statusCode() == forVisitors);
+        promptly().until(() -> world.get(path).statusCode(), code -> code == forVisitors);
     }
 
     @Test
@@ -209,7 +210,7 @@ class ReloadsIT {
         HttpServerRequest running = held.take();
         origin.answer(path, request -> request.response().end("new"));
         world.send(meanwhile, path, CONTROL, "no-cache");
-        eventually()
+        promptly()
                 .until(() -> !world.get(path, CONTROL, "only-if-cached").body().equals("page"));
 
         running.response().setStatusCode(500).end("broken");
@@ -276,7 +277,7 @@ class ReloadsIT {
                 .end("page"));
         assertThat(status(world.get(path))).endsWith("stored");
         try (Jedis jedis = new Jedis(world.redis.host(), 6379)) {
-            eventually().until(() -> jedis.keys(KeySchema.leaseKey("*" + path + "*"))
+            promptly().until(() -> jedis.keys(KeySchema.leaseKey("*" + path + "*"))
                     .isEmpty());
         }
         return path;
@@ -304,7 +305,8 @@ class ReloadsIT {
         return world.client.sendAsync(request.build(), BodyHandlers.ofString());
     }
 
-    private static ConditionFactory eventually() {
+    /** Ends before a lease of 20 s does. */
+    private static ConditionFactory promptly() {
         return await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(15));
     }
 }

@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.http.HttpServerRequest;
 import java.io.ByteArrayInputStream;
@@ -14,7 +14,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +170,7 @@ class ResponseCachingIT {
                         .headers("Authorization", "Bearer a", "X-Hold", "yes", "Cache-Control", "no-cache")
                         .build(),
                 BodyHandlers.ofString());
-        await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> held.get() != null);
+        eventually("the app is asked").until(() -> held.get() != null);
         assertThat(status(world.get("/c/both", "Cache-Control", "no-cache")))
                 .isEqualTo("redtier; fwd=request; fwd-status=200; stored");
         held.get().response().end();
@@ -190,7 +189,7 @@ class ResponseCachingIT {
             request.response().end(who);
         });
         CompletableFuture<HttpResponse<String>> one = account(world.client, "one");
-        await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> first.get() != null);
+        eventually("the app is asked").until(() -> first.get() != null);
         // Requests are collapsed per event loop, and each new connection goes to the next event loop.
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -231,7 +230,7 @@ class ResponseCachingIT {
         for (String path : List.of("/c/h2", "/c/h2-hit")) {
             HttpRequest request = HttpRequest.newBuilder(world.uri(path)).build();
             assertThat(http2.send(request, BodyHandlers.ofString()).version()).isEqualTo(HttpClient.Version.HTTP_2);
-            await(path + " is stored").atMost(Duration.ofSeconds(30)).until(() -> {
+            eventually(path + " is stored").until(() -> {
                 HttpResponse<String> answer = http2.send(request, BodyHandlers.ofString());
                 assertThat(answer.statusCode()).isEqualTo(200);
                 return status(answer).contains("hit") || status(answer).contains("fwd-status=304");
@@ -290,20 +289,17 @@ class ResponseCachingIT {
         world.hit("/lang/known");
         CompletableFuture<HttpResponse<String>> before = world.client.sendAsync(
                 HttpRequest.newBuilder(world.uri("/lang/held")).build(), BodyHandlers.ofString());
-        await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> held.get() != null);
+        eventually("the app is asked").until(() -> held.get() != null);
         world.invalidateAll("languages");
-        await("the sidecar knows of it")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> world.get("/lang/known").body().equals("answer 2"));
+        eventually("the sidecar knows of it")
+                .until(() -> world.get("/lang/known").body(), "answer 2"::equals);
         held.get().response().end("old");
         assertThat(before.get(60, TimeUnit.SECONDS).body()).isEqualTo("old");
-        await("what is stored is not the old one")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> {
-                    HttpResponse<String> answer = world.get("/lang/held");
-                    assertThat(answer.body()).isEqualTo("new");
-                    return status(answer).contains("hit");
-                });
+        eventually("what is stored is not the old one").until(() -> {
+            HttpResponse<String> answer = world.get("/lang/held");
+            assertThat(answer.body()).isEqualTo("new");
+            return status(answer).contains("hit");
+        });
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.KeySchema;
@@ -14,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -129,7 +128,7 @@ class ResponseChangesIT {
         });
         CompletableFuture<HttpResponse<String>> before = world.client.sendAsync(
                 HttpRequest.newBuilder(world.uri("/c/changed")).build(), BodyHandlers.ofString());
-        await("the app is asked").atMost(Duration.ofSeconds(30)).until(() -> held.get() != null);
+        eventually("the app is asked").until(() -> held.get() != null);
         assertThat(world.send("PUT", "/c/changed").statusCode()).isEqualTo(204);
         CompletableFuture<HttpResponse<String>> after = world.client.sendAsync(
                 HttpRequest.newBuilder(world.uri("/c/changed")).build(), BodyHandlers.ofString());

@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.vertx.core.Vertx;
@@ -93,7 +93,7 @@ class ResponseFreshnessIT {
             }
         });
         assertThat(world.get("/c/tagged").statusCode()).isEqualTo(200);
-        await("it is stored").atMost(Duration.ofSeconds(30)).until(() -> {
+        eventually("it is stored").until(() -> {
             HttpResponse<String> answer = world.get("/c/tagged");
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(answer.body()).isEqualTo("tagged");
@@ -124,24 +124,19 @@ class ResponseFreshnessIT {
                     boolean known = request.headers().contains("If-None-Match");
                     request.response().setStatusCode(known ? 304 : 200).end(known ? "" : "whole");
                 });
-                await("it is stored and asked for again")
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> {
-                            assertThat(world.get(path).body()).isEqualTo("whole");
-                            return origin.asked(path) > 1;
-                        });
+                eventually("it is stored and asked for again").until(() -> {
+                    assertThat(world.get(path).body()).isEqualTo("whole");
+                    return origin.asked(path) > 1;
+                });
                 isOwn.set(true);
-                await("it is stored no more: " + own + ", " + life)
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> {
-                            HttpResponse<String> answer = world.get(path);
-                            assertThat(answer.body()).isEqualTo("whole");
-                            assertThat(answer.headers().allValues("Set-Cookie"))
-                                    .as("cookies come from the app itself")
-                                    .matches(set ->
-                                            set.isEmpty() || !status(answer).contains("hit"));
-                            return status(answer).startsWith("redtier; fwd=miss");
-                        });
+                eventually("it is stored no more: " + own + ", " + life).until(() -> {
+                    HttpResponse<String> answer = world.get(path);
+                    assertThat(answer.body()).isEqualTo("whole");
+                    assertThat(answer.headers().allValues("Set-Cookie"))
+                            .as("cookies come from the app itself")
+                            .matches(set -> set.isEmpty() || !status(answer).contains("hit"));
+                    return status(answer).startsWith("redtier; fwd=miss");
+                });
             }
         }
     }
@@ -175,9 +170,7 @@ class ResponseFreshnessIT {
         HttpResponse<String> reloaded = world.get("/c/wishes", "Cache-Control", "no-cache");
         assertThat(reloaded.body()).isEqualTo("answer 2");
         assertThat(status(reloaded)).startsWith("redtier; fwd=request");
-        await("it is stored")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> world.get("/c/wishes").body().equals("answer 2"));
+        eventually("it is stored").until(() -> world.get("/c/wishes").body(), "answer 2"::equals);
     }
 
     @Test
@@ -195,7 +188,7 @@ class ResponseFreshnessIT {
         world.get("/c/flaky");
         world.hit("/c/flaky");
         fails.set(true);
-        await("it is stale, and the app fails").atMost(Duration.ofSeconds(30)).until(() -> {
+        eventually("it is stale, and the app fails").until(() -> {
             HttpResponse<String> answer = world.get("/c/flaky");
             assertThat(answer.statusCode()).isEqualTo(200);
             return status(answer).matches("redtier; hit; ttl=-\\d+");
@@ -232,26 +225,22 @@ class ResponseFreshnessIT {
 
     private static void storeStale(String path) {
         origin.answer(path, "Cache-Control", "max-age=1, stale-if-error=600", "Age", "5");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> status(world.get(path)).contains("fwd=stale"));
+        eventually().until(() -> status(world.get(path)), status -> status.contains("fwd=stale"));
     }
 
     @Test
     void staleWhileRevalidate() throws Exception {
         origin.answer("/c/swr", "Cache-Control", "max-age=1, stale-while-revalidate=600");
         world.get("/c/swr");
-        await("it was served stale, and the app asked in the background")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> {
-                    HttpResponse<String> answer = world.get("/c/swr");
-                    if (origin.asked("/c/swr") > 1) {
-                        return true;
-                    }
-                    assertThat(answer.body()).isEqualTo("answer 1");
-                    return false;
-                });
-        await("what came of it is served")
-                .atMost(Duration.ofSeconds(30))
+        eventually("it was served stale, and the app asked in the background").until(() -> {
+            HttpResponse<String> answer = world.get("/c/swr");
+            if (origin.asked("/c/swr") > 1) {
+                return true;
+            }
+            assertThat(answer.body()).isEqualTo("answer 1");
+            return false;
+        });
+        eventually("what came of it is served")
                 .until(() -> !world.get("/c/swr").body().equals("answer 1"));
     }
 
@@ -261,7 +250,7 @@ class ResponseFreshnessIT {
                 .putHeader("Cache-Control", "max-age=1, stale-while-revalidate=600")
                 .end(request.headers().getAll("X-Forwarded-For") + request.getHeader("X-Forwarded-Proto")));
         world.get("/c/asks");
-        await("it was refreshed").atMost(Duration.ofSeconds(30)).until(() -> {
+        eventually("it was refreshed").until(() -> {
             String body = world.get("/c/asks", "X-Forwarded-For", "192.0.2.1").body();
             return body.contains("192.0.2.1") && body.endsWith("127.0.0.1]http");
         });
@@ -286,9 +275,8 @@ class ResponseFreshnessIT {
             }
         });
         world.get("/stalls/x");
-        await("it is refreshed after a refresh that stalled")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> world.get("/stalls/x").body().matches("whole ([3-9]|\\d{2,})"));
+        eventually("it is refreshed after a refresh that stalled")
+                .until(() -> world.get("/stalls/x").body(), body -> body.matches("whole ([3-9]|\\d{2,})"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -100,7 +101,7 @@ class ResponseTagsIT {
             origin.answer(path, "Cache-Tag", utf8);
             String before = world.hit(path).body();
             world.invalidateTag("Küche");
-            await().until(() -> !world.get(path).body().equals(before));
+            eventually().until(() -> !world.get(path).body().equals(before));
         }
     }
 

@@ -1,10 +1,9 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ServiceWorld.HOST;
-import static io.redtier.sidecar.ServiceWorld.PATIENCE;
 import static io.redtier.sidecar.ServiceWorld.header;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitRequest;
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitResponse;
@@ -12,6 +11,7 @@ import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitResponse.Code;
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitServiceGrpc;
 import io.grpc.ManagedChannel;
 import io.redtier.sidecar.proxy.LoadLimits;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class ServiceOverloadIT {
     }
 
     private static void awaitMetric(String line) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(metrics()).contains(line));
+        eventually().untilAsserted(() -> assertThat(metrics()).contains(line));
     }
 
     private static String metrics() {
@@ -101,7 +101,7 @@ class ServiceOverloadIT {
         assertThat(world.check(client, "/queue").statusCode()).isEqualTo(200);
         double allowed = allowedChecks();
         List<RawClient> queued = open(4, client, "/queue");
-        await().atMost(PATIENCE).until(() -> allowedChecks() == allowed + 4);
+        eventually().until(ServiceOverloadIT::allowedChecks, count -> count == allowed + 4);
 
         // Without a refund, the first rejection would use up the quota.
         for (int i = 0; i < 2; i++) {
@@ -114,7 +114,7 @@ class ServiceOverloadIT {
         }
         // This request fits only if no other check holds memory.
         String other = world.newClient();
-        await().atMost(PATIENCE)
+        eventually()
                 .until(() ->
                         world.check(other, "/api", "Cookie", "c".repeat(50_000)).statusCode() == 200);
         for (int i = 0; i < 6; i++) {
@@ -130,11 +130,11 @@ class ServiceOverloadIT {
         double allowed = allowedChecks();
         List<RawClient> waiting;
         try (Jedis redis = world.jedis()) {
-            redis.clientPause(PATIENCE.toMillis(), ClientPauseMode.WRITE);
+            redis.clientPause(Waits.LIMIT.toMillis(), ClientPauseMode.WRITE);
             try {
                 waiting = open(8, world.newClient(), "/shadow");
                 // The check that does not fit is answered immediately, and the others wait for Redis.
-                await().atMost(PATIENCE).until(() -> allowedChecks() == allowed + 1);
+                eventually().until(ServiceOverloadIT::allowedChecks, count -> count == allowed + 1);
                 awaitMetric("redtier_sidecar_open_requests 7.0");
                 HttpResponse<String> nginx = world.check("/check/auth-request", HOST, client, "/api", NONE);
 

@@ -1,6 +1,6 @@
 package io.redtier.sidecar;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.ServiceConfig;
@@ -24,7 +24,6 @@ import redis.clients.jedis.Jedis;
 /** A rate limit service with a real Redis and a mounted policy document, shared by the tests of one class. */
 final class ServiceWorld implements AutoCloseable {
     static final String HOST = "shop.example.com";
-    static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final LoadLimits AMPLE = LoadLimits.of(256 << 20, 64 << 20);
 
     final RedisProcess redis;
@@ -81,7 +80,7 @@ final class ServiceWorld implements AutoCloseable {
         policies = Files.createDirectory(directory.resolve("policies"));
         publish();
         service = start(client, policies, Duration.ZERO, limits);
-        await().atMost(PATIENCE)
+        eventually()
                 .until(() ->
                         get(service.managementPort(), "/health/live").body().contains("\"shop/shop\":true"));
     }

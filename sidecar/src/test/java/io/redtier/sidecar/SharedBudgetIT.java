@@ -51,7 +51,7 @@ class SharedBudgetIT {
             patiently().during(Duration.ofSeconds(1)).until(() -> jobs.size() == 1);
 
             memory.release(all - all / 8);
-            patiently().until(() -> jobs.size() == 3);
+            patiently().until(jobs::size, size -> size == 3);
         }
     }
 }

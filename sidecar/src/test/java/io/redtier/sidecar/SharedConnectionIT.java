@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -46,14 +45,13 @@ class SharedConnectionIT {
             HttpServerRequest waiting = payment.get(30, TimeUnit.SECONDS);
 
             page.request().reset();
-            await("the first request has ended")
-                    .atMost(Duration.ofSeconds(30))
+            eventually("the first request has ended")
                     .until(() -> !world.management("/metrics").contains("redtier_sidecar_open_requests 2.0"));
             waiting.response().setStatusCode(204).end();
 
             assertThat(get(paid).statusCode()).isEqualTo(204);
-            await("no request is open").atMost(Duration.ofSeconds(30)).until(() -> world.management("/metrics")
-                    .contains("redtier_sidecar_open_requests 0.0"));
+            eventually("no request is open")
+                    .until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 0.0"));
         } finally {
             get(vertx.close());
             world.close();

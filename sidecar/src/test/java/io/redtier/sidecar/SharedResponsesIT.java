@@ -1,6 +1,7 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,8 +48,8 @@ class SharedResponsesIT {
     static void start(@TempDir Path one, @TempDir Path other) throws IOException {
         Map<String, CacheEntry> caches = Map.of(
                 "shared", impatient("/shared/**", null),
-                "bounded", impatient("/bounded/**", new LoadLimit(3, 100, Duration.ofMinutes(2))),
-                "full", impatient("/full/**", new LoadLimit(1, 0, Duration.ofMinutes(2))),
+                "bounded", impatient("/bounded/**", new LoadLimit(3, 100, Duration.ofHours(1))),
+                "full", impatient("/full/**", new LoadLimit(1, 0, Duration.ofHours(1))),
                 "patient", CachingWorld.cache("/patient/**"));
         withRedis = new CachingWorld(one, caches);
         withoutRedis = new CachingWorld(other, caches);
@@ -64,7 +65,7 @@ class SharedResponsesIT {
     private static CacheEntry impatient(String paths, LoadLimit limit) {
         return CachingWorld.cache(paths).toBuilder()
                 .stampedeProtection(
-                        new StampedeProtection(StampedeProtection.Mode.Lock, Duration.ofMinutes(2), Duration.ZERO, 1))
+                        new StampedeProtection(StampedeProtection.Mode.Lock, Duration.ofHours(1), Duration.ZERO, 1))
                 .loadLimit(limit)
                 .build();
     }
@@ -96,7 +97,7 @@ class SharedResponsesIT {
         var sent = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> send(request.apply(i)))
                 .toList();
-        await().atMost(Duration.ofSeconds(60))
+        eventually()
                 .until(() -> world.management("/metrics").matches("(?s).*redtier_sidecar_open_requests 4[01]\\b.*"));
         await().during(Duration.ofMillis(500))
                 .atMost(Duration.ofSeconds(60))
@@ -182,22 +183,24 @@ class SharedResponsesIT {
         slow("/full/slow", request -> request.response().end());
         // The client leaves, but the app still works on its request.
         try (Socket impatient = ApiWorld.send(world.sidecar.port(), "GET /full/slow HTTP/1.1\r\nHost: shop\r\n\r\n")) {
-            await().until(() -> running.get() == 1 || impatient.getInputStream().available() > 0);
+            eventually()
+                    .until(() ->
+                            running.get() == 1 || impatient.getInputStream().available() > 0);
             assertThat(running)
                     .withFailMessage("the sidecar answered without the app")
                     .hasValue(1);
         }
-        await().until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 0"));
+        eventually().until(() -> world.management("/metrics").contains("redtier_sidecar_open_requests 0"));
 
         HttpResponse<String> rejected = world.get("/full/other");
         assertThat(rejected.statusCode()).isEqualTo(503);
         assertThat(rejected.headers().firstValue("Retry-After")).hasValue("1");
         assertThat(rejected.body()).contains("load-rejected");
         assertThat(status(world.get("/full/cached"))).startsWith("redtier; hit");
-        await().until(() -> status(world.get("/full/stale")).startsWith("redtier; hit; ttl=-"));
+        eventually().until(() -> status(world.get("/full/stale")), status -> status.startsWith("redtier; hit; ttl=-"));
         assertThat(world.send("HEAD", "/full/stale").statusCode()).isEqualTo(200);
         appAnswers.complete(null);
-        await().until(() -> world.get("/full/other").statusCode() == 404);
+        eventually().until(() -> world.get("/full/other").statusCode(), code -> code == 404);
     }
 
     @Test
@@ -207,9 +210,9 @@ class SharedResponsesIT {
             Future<?> unused = appAnswers.thenRun(() -> request.response().end(version));
         });
         var first = send(request("/patient/purged"));
-        await().until(() -> world.origin.asked("/patient/purged") == 1);
+        eventually().until(() -> world.origin.asked("/patient/purged"), count -> count == 1);
         world.invalidateAll("patient");
-        await().pollDelay(Duration.ofMillis(1500)).until(() -> !first.isDone());
+        eventually().pollDelay(Duration.ofMillis(1500)).until(() -> !first.isDone());
 
         assertThat(crowd(0, i -> request("/patient/purged")))
                 .noneMatch(response -> response.body().equals("v1"));
@@ -226,7 +229,7 @@ class SharedResponsesIT {
         var broken = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> send(request("/shared/broken")))
                 .toList();
-        await().atMost(Duration.ofSeconds(60)).until(() -> broken.stream().allMatch(CompletableFuture::isDone));
+        eventually().until(() -> broken.stream().allMatch(CompletableFuture::isDone));
         assertThat(broken)
                 .anyMatch(response ->
                         !response.isCompletedExceptionally() && response.join().statusCode() == 502);
@@ -239,7 +242,7 @@ class SharedResponsesIT {
         var streams = IntStream.range(0, 5)
                 .mapToObj(i -> send(request("/shared/stream")))
                 .toList();
-        await().atMost(Duration.ofSeconds(30)).until(() -> world.origin.asked("/shared/stream") == 5);
+        eventually().until(() -> world.origin.asked("/shared/stream"), count -> count == 5);
         over.complete(null);
         streams.forEach(CompletableFuture::join);
     }
@@ -251,7 +254,8 @@ class SharedResponsesIT {
                 .anyMatch(response -> status(response).endsWith("collapsed"));
 
         // No metric shows the budget, and exhausting it would take gigabytes.
-        await().untilAsserted(() -> assertThat(world.sidecar)
+        // The wait ends before the lease does.
+        await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(world.sidecar)
                 .extracting("caching.bodyMemoryBudget.available")
                 .hasToString(Long.toString(Runtime.getRuntime().maxMemory() / 4)));
     }

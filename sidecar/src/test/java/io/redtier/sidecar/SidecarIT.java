@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.ClusterEntry;
@@ -57,9 +57,8 @@ class SidecarIT {
         redis = RedisProcess.start(directory);
         app = new TestApp();
         sidecar = sidecar(app.port(), List.of(Network.parse("127.0.0.0/8")));
-        await("Redis is connected to")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> get("/health/ready", true).body().contains("\"shop/shop\":true"));
+        eventually("Redis is connected to")
+                .until(() -> get("/health/ready", true).body(), body -> body.contains("\"shop/shop\":true"));
     }
 
     private Sidecar sidecar(int appPort, List<Network> trusted) {
@@ -237,9 +236,8 @@ class SidecarIT {
     void quietAnswersWhenNoRequestsCome() throws Exception {
         CompletableFuture<HttpResponse<String>> open =
                 client.sendAsync(HttpRequest.newBuilder(uri("/slow")).build(), BodyHandlers.ofString());
-        await("it is open")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> get("/metrics", true).body().contains("redtier_sidecar_open_requests 1.0"));
+        eventually("it is open")
+                .until(() -> get("/metrics", true).body(), body -> body.contains("redtier_sidecar_open_requests 1.0"));
         assertThat(get("/health/quiet?longest=100ms", true).body()).isEqualTo("{\"quiet\":false}");
         app.finishSlowRequestSoon();
         assertThat(get("/health/quiet?longest=60s", true).body()).isEqualTo("{\"quiet\":true}");
@@ -251,9 +249,8 @@ class SidecarIT {
     void servesInFlightRequestsBeforeShutdown() throws Exception {
         CompletableFuture<HttpResponse<String>> open =
                 client.sendAsync(HttpRequest.newBuilder(uri("/slow")).build(), BodyHandlers.ofString());
-        await("it is open")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> get("/metrics", true).body().contains("redtier_sidecar_open_requests 1.0"));
+        eventually("it is open")
+                .until(() -> get("/metrics", true).body(), body -> body.contains("redtier_sidecar_open_requests 1.0"));
         Thread end = new Thread(sidecar::close);
         end.start();
         app.finishSlowRequestSoon();

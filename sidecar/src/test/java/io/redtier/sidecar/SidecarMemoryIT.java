@@ -45,7 +45,7 @@ class SidecarMemoryIT {
         for (Socket client : clients) {
             client.close();
         }
-        patiently().until(() -> sidecar.metric("memory_reserved_bytes") == 0);
+        SidecarProcess.beforeTimeout().until(() -> sidecar.metric("memory_reserved_bytes"), value -> value == 0);
         assertThat(call(sidecar.port, "GET /ok", "")).startsWith("HTTP/1.1 200");
     }
 
@@ -78,7 +78,7 @@ class SidecarMemoryIT {
             open(head("/pages/1") + "Cache-Control: only-if-cached\r\n" + COOKIE + (complete ? "\r\n\r\n" : ""));
         }
 
-        patiently().until(() -> sidecar.metric("shed_total") > before);
+        patiently().until(() -> sidecar.metric("shed_total"), value -> value > before);
     }
 
     @Test
@@ -90,8 +90,8 @@ class SidecarMemoryIT {
             open((head("/pages/large") + "\r\n").repeat(8));
         }
 
-        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\"") > 0);
-        patiently().until(() -> isHit("/pages/large"));
+        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
+        SidecarProcess.beforeTimeout().until(() -> isHit("/pages/large"));
     }
 
     @Test

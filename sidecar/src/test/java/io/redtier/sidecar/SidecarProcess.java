@@ -9,9 +9,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionFactory;
 
 /** A sidecar in a process with the image's JVM options and 64 visible CPUs, with its Redis and its app. */
 final class SidecarProcess implements AutoCloseable {
@@ -62,6 +64,11 @@ final class SidecarProcess implements AutoCloseable {
         apiPort = Integer.parseInt(ports.group(1));
         port = Integer.parseInt(ports.group(2));
         managementPort = Integer.parseInt(ports.group(3));
+    }
+
+    /** Ends before the timeout of unfinished requests, which also frees their memory. */
+    static ConditionFactory beforeTimeout() {
+        return patiently().atMost(Duration.ofMinutes(1));
     }
 
     static ProcessBuilder java(Class<?> main) {

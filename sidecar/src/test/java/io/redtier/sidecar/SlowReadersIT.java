@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.testredis.Slow;
@@ -176,8 +176,7 @@ class SlowReadersIT {
 
         void awaitStop() {
             AtomicLong before = new AtomicLong();
-            await("no more is taken, or all")
-                    .atMost(Duration.ofSeconds(60))
+            eventually("no more is taken, or all")
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> written.get() > 0 && before.getAndSet(written.get()) == written.get());
             assertThat(written.get()).as("written before anything was read").isLessThan(SIZE);

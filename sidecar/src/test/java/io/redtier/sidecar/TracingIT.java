@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitRequest;
 import io.envoyproxy.envoy.service.ratelimit.v3.RateLimitServiceGrpc;
@@ -42,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class TracingIT {
     private static final String CALLER = "00f067aa0ba902b7";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final LoadLimits AMPLE = LoadLimits.of(256 << 20, 64 << 20);
     private static final String BY_USER =
             "{'key':[{'from':'Header','name':'X-User'}],'when':{'paths':['/limited/**']},'algorithm':'SlidingWindowLog'}";
@@ -113,8 +112,7 @@ class TracingIT {
     }
 
     private static void awaitRedis(int managementPort) {
-        await().atMost(PATIENCE)
-                .until(() -> get(managementPort, "/health/live").body().contains("\"shop/shop\":true"));
+        eventually().until(() -> get(managementPort, "/health/live").body().contains("\"shop/shop\":true"));
     }
 
     private static HttpResponse<String> get(int port, String target, String... headers) {
@@ -187,7 +185,7 @@ class TracingIT {
             socket.getOutputStream()
                     .write(("SECRET /silent HTTP/1.1\r\nHost: secret\r\ntraceparent: " + sampled(left) + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            await().atMost(PATIENCE).until(() -> world.origin.asked("/silent") == 1);
+            eventually().until(() -> world.origin.asked("/silent"), count -> count == 1);
         }
 
         assertThat(collector.span(miss, "SERVER").attributes())
@@ -256,7 +254,7 @@ class TracingIT {
             assertThat(get(port, "/free").statusCode()).isEqualTo(200);
         }
 
-        await().atMost(PATIENCE).until(() -> !collector.spans().isEmpty());
+        eventually().until(() -> !collector.spans().isEmpty());
         assertThat(collector.spans()).hasSizeLessThanOrEqualTo(8);
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A client disconnects in the middle of a pipelined request. */
 @Timeout(180)
 class TruncatedPipeliningIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** The timeout of unfinished requests would also end them. */
+    private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(30);
+
     private static final String UPLOAD = "POST /upload HTTP/1.1\r\nHost: x\r\n";
     private static final String CHUNK = "Transfer-Encoding: chunked\r\n\r\n2\r\nab\r\n";
 
@@ -48,13 +51,13 @@ class TruncatedPipeliningIT {
             int asked = world.origin.asked("/export");
             try (RawClient client = new RawClient(world.sidecar.port())) {
                 client.send("GET /export HTTP/1.1\r\nHost: x\r\n\r\n" + UPLOAD);
-                await().atMost(PATIENCE).until(() -> world.origin.asked("/export") > asked);
+                eventually().until(() -> world.origin.asked("/export"), count -> count > asked);
                 assertThat(world.get("/ping").statusCode()).isEqualTo(429);
                 client.send(rest);
             }
 
             await("released after " + rest)
-                    .atMost(PATIENCE)
+                    .atMost(BEFORE_TIMEOUT)
                     .until(() -> world.get("/ping").statusCode() == 200);
         }
         assertThat(world.origin.asked("/upload")).isZero();
@@ -67,9 +70,9 @@ class TruncatedPipeliningIT {
                 "/upload", request -> request.body().onComplete(body -> complete.complete(body.succeeded())));
         try (RawClient client = new RawClient(world.sidecar.port())) {
             client.send("GET /ping HTTP/1.1\r\nHost: x\r\n\r\n" + UPLOAD + CHUNK);
-            await().atMost(PATIENCE).until(() -> world.origin.asked("/upload") > 0);
+            eventually().until(() -> world.origin.asked("/upload"), count -> count > 0);
         }
 
-        assertThat(complete.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isFalse();
+        assertThat(complete.get(BEFORE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isFalse();
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +84,9 @@ class UnansweredWritesIT {
     @ValueSource(booleans = {true, false})
     void invalidatesWhenTheAppEndsAWriteWhoseClientHasDisconnected(boolean answers) throws Exception {
         HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nnew");
-        await().during(Duration.ofMillis(500)).until(() -> !write.response().closed());
+        promptly().until(() -> world.management("/metrics"), text -> text.contains("sidecar_open_requests 0.0"));
+        await().during(Duration.ofMillis(500))
+                .until(() -> isHit("/list") && !write.response().closed());
         world.hit("/item");
 
         if (answers) {
@@ -91,16 +95,16 @@ class UnansweredWritesIT {
             write.connection().close();
         }
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
-        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/list"));
+        promptly().until(() -> !isHit("/item"));
+        promptly().until(() -> !isHit("/list"));
     }
 
     @Test
     void anIncompleteWriteIsCanceledAndPurgesNoTags() throws Exception {
         HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nnew");
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> write.response().closed());
-        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
+        promptly().until(() -> write.response().closed());
+        promptly().until(() -> !isHit("/item"));
         assertThat(isHit("/list")).isTrue();
     }
 
@@ -108,8 +112,8 @@ class UnansweredWritesIT {
     @Slow
     void aWriteThatTheSidecarCancelsAfterItsWaitPurgesNoTags() throws Exception {
         HttpServerRequest write = disconnectAfter("PUT /item HTTP/1.1\r\nHost: x\r\nContent-Length: 3\r\n\r\nnew");
-        await().atMost(Duration.ofSeconds(90)).until(() -> write.response().closed() && !isHit("/item"));
-        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        eventually().until(() -> write.response().closed() && !isHit("/item"));
+        eventually().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
         assertThat(world.origin.asked("/list")).isOne();
     }
 
@@ -124,8 +128,8 @@ class UnansweredWritesIT {
         }
 
         assertThat(oldest.response().closed()).isTrue();
-        await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/item"));
-        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        promptly().until(() -> !isHit("/item"));
+        eventually().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
         assertThat(world.origin.asked("/list")).isOne();
         assertThat(writes.get(writes.size() - 1).response().closed()).isFalse();
         writes.forEach(write -> write.connection().close());
@@ -143,7 +147,7 @@ class UnansweredWritesIT {
                 LockSupport.parkNanos(i % 30 * 100_000L);
             }
         }
-        await().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
+        eventually().during(Duration.ofMillis(500)).until(() -> isHit("/list"));
         assertThat(world.origin.asked("/list")).isOne();
     }
 
@@ -152,12 +156,12 @@ class UnansweredWritesIT {
         try (RawHttp2Client client = new RawHttp2Client(world.sidecar.port())) {
             CompletableFuture<HttpServerRequest> received = new CompletableFuture<>();
             // The write is forwarded before its reset is read only if a connection to the app is ready.
-            await().atMost(Duration.ofSeconds(30)).until(() -> {
+            eventually().until(() -> {
                 world.origin.answer("/", request -> request.end()
                         .onSuccess(end -> request.response().end()));
                 int first = client.finish(client.start());
                 client.flush();
-                await().until(() -> client.answered.contains(first));
+                eventually().until(() -> client.answered.contains(first));
                 world.origin.answer("/", received::complete);
                 client.cancel(client.finish(client.start()));
                 client.flush();
@@ -169,7 +173,7 @@ class UnansweredWritesIT {
             await().during(Duration.ofMillis(300)).until(() -> isHit("/list"));
             assertThat(received.get().response().closed()).as("canceled").isFalse();
             received.get().response().putHeader("Cache-Tag-Invalidate", "item").end();
-            await().atMost(Duration.ofSeconds(20)).until(() -> !isHit("/list"));
+            promptly().until(() -> !isHit("/list"));
         }
     }
 
@@ -194,7 +198,7 @@ class UnansweredWritesIT {
             redis.configSet("min-replicas-to-write", "0");
         }
 
-        await().atMost(Duration.ofSeconds(30)).until(() -> world.management("/metrics")
+        eventually().until(() -> world.management("/metrics")
                 .matches("(?s).*invalidations_pending\\{cache=\"items\"[^ ]* 0.*"));
         assertNotServed(old);
         world.hit("/item?page=2");
@@ -202,7 +206,7 @@ class UnansweredWritesIT {
 
     /** Checks for longer than the sidecar remembers the version of a path. */
     private void assertNotServed(String old) {
-        await().during(Duration.ofMillis(1300)).atMost(Duration.ofSeconds(30)).until(() -> {
+        eventually().during(Duration.ofMillis(1300)).until(() -> {
             assertThat(world.get("/item?page=2").body()).isNotEqualTo(old);
             return true;
         });
@@ -237,6 +241,11 @@ class UnansweredWritesIT {
 
         write.get().response().end();
         assertThat(world.management("/health/quiet?longest=20s")).contains("true");
+    }
+
+    /** Ends before the sidecar cancels an abandoned write, which it does after 30 s. */
+    private static ConditionFactory promptly() {
+        return await().atMost(Duration.ofSeconds(20));
     }
 
     private boolean isHit(String path) throws IOException, InterruptedException {

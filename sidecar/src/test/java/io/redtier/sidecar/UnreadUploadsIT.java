@@ -58,7 +58,7 @@ class UnreadUploadsIT {
                 String arrays = sidecar.jcmd("GC.class_histogram").replaceFirst("(?s).*? (\\d+) +\\[B .*", "$1");
                 assertThat(Long.parseLong(arrays)).as("bytes in arrays").isLessThan(15 << 20);
             }
-            patiently().until(() -> SidecarProcess.call(sidecar.port, "GET /ok", "")
+            SidecarProcess.beforeTimeout().until(() -> SidecarProcess.call(sidecar.port, "GET /ok", "")
                     .startsWith("HTTP/1.1 200"));
             assertThat(sidecar.origin.asked("/pages/1")).isPositive();
         } finally {

@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
@@ -77,8 +77,7 @@ class UnsharedResponsesIT {
         world.origin.answer("/lock/news", inApp::add);
 
         var users = send("/lock/news", "Cookie", 8);
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> world.management("/metrics").contains("reads_waiting{cache=\"lock\"} 7"));
+        eventually().until(() -> world.management("/metrics").contains("reads_waiting{cache=\"lock\"} 7"));
         for (int i = 0; i < users.size(); i++) {
             HttpServerRequest request = inApp.take();
             request.response().setStatusCode(500).end(request.getHeader("Cookie"));
@@ -159,6 +158,6 @@ class UnsharedResponsesIT {
     }
 
     private void awaitInApp(int requests) {
-        await().atMost(Duration.ofSeconds(30)).until(inApp::size, size -> size == requests);
+        eventually().until(inApp::size, size -> size == requests);
     }
 }

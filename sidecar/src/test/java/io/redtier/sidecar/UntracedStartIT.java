@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +10,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,7 +46,7 @@ class UntracedStartIT {
                             "REDTIER_APP_PORT", Integer.toString(app.port())));
             Process sidecar = builder.start();
             try {
-                await().atMost(Duration.ofMinutes(2))
+                eventually()
                         .until(() -> LISTENING.matcher(Files.readString(log)).find());
                 Matcher port = LISTENING.matcher(Files.readString(log));
                 assertThat(port.find()).isTrue();

@@ -1,7 +1,7 @@
 package io.redtier.sidecar;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.sidecar.api.ApiLimits;
@@ -39,8 +39,8 @@ class UnusedLoadsIT {
     static void start(@TempDir Path one, @TempDir Path other) throws IOException {
         api = new ApiWorld(one, """
                 caches.rows.ttl=1h
-                caches.rows.stampede-protection.lease=100s
-                caches.rows.stampede-protection.max-wait=100s
+                caches.rows.stampede-protection.lease=10m
+                caches.rows.stampede-protection.max-wait=10m
                 """, ApiLimits.DEFAULT, Map.of());
         pages = new CachingWorld(
                 other,
@@ -154,6 +154,6 @@ class UnusedLoadsIT {
         second.response().end("lamp");
         assertThat(anonymous.join()).isEqualTo("lamp");
 
-        await().until(() -> get(path, "Cache-Control", "only-if-cached").join(), "lamp"::equals);
+        eventually().until(() -> get(path, "Cache-Control", "only-if-cached").join(), "lamp"::equals);
     }
 }

@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import java.io.IOException;
@@ -53,8 +53,7 @@ class UpstreamHeadersIT {
     @Test
     void staleIfErrorWorksNextToSharedMaxAge() throws Exception {
         world.origin.answer("/c/next", "Cache-Control", "s-maxage=1, stale-if-error=600", "Age", "5");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> status(world.get("/c/next")).contains("fwd=stale"));
+        eventually().until(() -> status(world.get("/c/next")), status -> status.contains("fwd=stale"));
         world.origin.answer(
                 "/c/next", request -> request.response().setStatusCode(500).end("broken"));
         assertThat(world.hit("/c/next").body()).startsWith("answer");

@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
 import static io.redtier.runtime.testing.KeyServer.payload;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.KeySchema;
@@ -32,7 +32,6 @@ import redis.clients.jedis.Jedis;
 /** Limits by claim and by API key in the sidecar, with a key server and a real Redis. */
 class VerifiedIdentityIT {
     private static final SigningKey KEY = SigningKey.generate("one", "ES256");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -70,8 +69,8 @@ class VerifiedIdentityIT {
                 Redtier.builder().document(document).commandTimeout(Duration.ofSeconds(10)));
         sidecar.start();
         String token = KEY.sign(payload("'sub': 'first'"));
-        await().atMost(PATIENCE).until(() -> get("/closed", token).statusCode() != 401);
-        await().atMost(PATIENCE)
+        eventually().until(() -> get("/closed", token).statusCode(), code -> code != 401);
+        eventually()
                 .until(() ->
                         get("/closed", token).headers().firstValue("RateLimit").isPresent());
     }
@@ -127,11 +126,11 @@ class VerifiedIdentityIT {
         assertThat(rejected.body() + rejected.headers() + metrics()).doesNotContain("hunter2");
         try (Jedis direct = new Jedis(HostAndPort.from(redis.address()))) {
             assertThat(direct.keys("rl:key:*")).singleElement().asString().startsWith("rl:key:{sha256:");
-            await("top keys are reported").atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            direct.hvals(KeySchema.reportsKey(document.workload()))
+            eventually("top keys are reported")
+                    .untilAsserted(() -> assertThat(direct.hvals(KeySchema.reportsKey(document.workload()))
                                     .toString())
-                    .contains("\"sha256:")
-                    .doesNotContain("hunter2"));
+                            .contains("\"sha256:")
+                            .doesNotContain("hunter2"));
         }
     }
 

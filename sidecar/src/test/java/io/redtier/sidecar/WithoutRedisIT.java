@@ -2,8 +2,8 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.NearCache;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
@@ -37,14 +37,12 @@ class WithoutRedisIT {
                 world.get(path);
                 world.hit(path);
             }
-            await("it is in the memory of the process")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> {
-                        world.get("/kept/x?q=1");
-                        return world.management("/metrics")
-                                .lines()
-                                .anyMatch(line -> line.matches(".*cache=\"kept\",result=\"near_hit\"} [1-9].*"));
-                    });
+            eventually("it is in the memory of the process").until(() -> {
+                world.get("/kept/x?q=1");
+                return world.management("/metrics")
+                        .lines()
+                        .anyMatch(line -> line.matches(".*cache=\"kept\",result=\"near_hit\"} [1-9].*"));
+            });
             world.redis.close();
 
             HttpResponse<String> bypassed = world.get("/bypass/x");
@@ -59,7 +57,7 @@ class WithoutRedisIT {
             world.origin.answer("/kept/y");
             assertThat(world.get("/kept/y").body()).isEqualTo("answer 1");
             assertThat(world.send("PUT", "/kept/x").statusCode()).isEqualTo(200);
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(world.management("/health/ready"))
+            eventually().untilAsserted(() -> assertThat(world.management("/health/ready"))
                     .contains("\"unusableNodes\":[\"shop/shop " + world.redis.address() + " Unreachable\"]"));
         }
     }

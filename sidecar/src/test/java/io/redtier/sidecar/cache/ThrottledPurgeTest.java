@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,7 +26,7 @@ class ThrottledPurgeTest {
                 events.add("requested");
             });
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> events.size() >= 7);
+            eventually().until(events::size, size -> size >= 7);
             assertThat(events).containsExactly("1", "2", "3", "4", "5", "requested", "6");
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.jobs;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.sidecar.Main;
@@ -84,7 +84,7 @@ final class WorkerSidecar implements AutoCloseable {
                 directory.resolve("next"),
                 DOCUMENT.formatted(generation, cluster, QUEUE.formatted(keyPrefix(), MAX_ATTEMPTS)));
         Files.move(next, directory.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
-        patiently().until(() -> get("/health/ready").contains("\"generation\":" + generation + ","));
+        patiently().until(() -> get("/health/ready"), value -> value.contains("\"generation\":" + generation + ","));
     }
 
     /** Adds a job through the local API, and returns its key in Redis. */
@@ -103,7 +103,7 @@ final class WorkerSidecar implements AutoCloseable {
 
     /** Calls the hook that the webhook adds to the app's container. */
     void preStop() {
-        patiently().until(() -> get("/health/quiet?longest=500ms").contains("quiet"));
+        patiently().until(() -> get("/health/quiet?longest=500ms"), value -> value.contains("quiet"));
     }
 
     private String get(String path) throws IOException, InterruptedException {
@@ -115,10 +115,10 @@ final class WorkerSidecar implements AutoCloseable {
     }
 
     private static ConditionFactory patiently() {
-        return await().pollInSameThread()
+        return eventually()
+                .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200))
-                .atMost(Duration.ofSeconds(90))
                 .ignoreExceptionsInstanceOf(IOException.class);
     }
 

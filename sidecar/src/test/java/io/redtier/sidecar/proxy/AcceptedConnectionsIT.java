@@ -1,8 +1,8 @@
 package io.redtier.sidecar.proxy;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Connections arrive while the event loop gets no CPU. The scenario cpu-quota does this with a real quota. */
 class AcceptedConnectionsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CONNECTIONS = 140;
 
     private final Vertx vertx = Vertx.vertx();
@@ -49,11 +48,11 @@ class AcceptedConnectionsIT {
         CompletableFuture.runAsync(() -> {}, ((VertxInternal) vertx).acceptorEventLoopGroup())
                 .join();
         send("/first");
-        await().atMost(PATIENCE).until(() -> !served.isEmpty());
+        eventually().until(() -> !served.isEmpty());
         while (clients.size() < CONNECTIONS - 1) {
             send("/old");
         }
-        await().atMost(PATIENCE).during(Duration.ofMillis(1100)).until(this::allAreAccepted);
+        eventually().during(Duration.ofMillis(1100)).until(this::allAreAccepted);
     }
 
     @AfterEach
@@ -66,11 +65,11 @@ class AcceptedConnectionsIT {
     @Test
     void aNewClientOvertakesTheBacklogAndAllAreServed() throws IOException {
         send("/new");
-        await().atMost(PATIENCE).until(this::allAreAccepted);
+        eventually().until(this::allAreAccepted);
 
         cpu.complete(null);
 
-        await().atMost(PATIENCE).until(() -> served.size() == CONNECTIONS);
+        eventually().until(served::size, size -> size == CONNECTIONS);
         assertThat(served.indexOf("/new")).isBetween(1, 50);
         assertThat(shed()).isZero();
     }
@@ -82,14 +81,14 @@ class AcceptedConnectionsIT {
         for (int i = 0; i < 10; i++) {
             send("/new");
         }
-        await().atMost(PATIENCE).until(() -> shed() >= 10);
+        eventually().until(this::shed, count -> count >= 10);
 
         cpu.complete(null);
 
-        await().atMost(PATIENCE).until(() -> served.size() + shed() == clients.size());
+        eventually().until(() -> served.size() + shed() == clients.size());
         assertThat(served).filteredOn("/new"::equals).hasSize(10);
         closeClients();
-        await().atMost(PATIENCE).until(() -> memory.used() == others);
+        eventually().until(memory::used, used -> used == others);
     }
 
     private boolean allAreAccepted() {

@@ -1,8 +1,8 @@
 package io.redtier.sidecar.proxy;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.EventLoop;
@@ -30,14 +30,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** HTTP/2 clients meet an event loop whose passes are slow. The scenario cpu-quota does this with a real quota. */
 class Http2OverloadIT {
-    private static final ConditionFactory PATIENTLY = await().atMost(Duration.ofSeconds(30));
+
     private static final int UPLOAD = 1;
 
     private final VertxInternal vertx = (VertxInternal) Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -71,7 +70,7 @@ class Http2OverloadIT {
         CompletableFuture.runAsync(() -> {}, vertx.acceptorEventLoopGroup()).join();
         connect().flush();
         connect().flush();
-        PATIENTLY.until(() -> started.size() == 2);
+        eventually().until(started::size, size -> size == 2);
         slowDown(vertx.eventLoopGroup().next());
     }
 
@@ -82,7 +81,7 @@ class Http2OverloadIT {
             for (RawHttp2Client client : clients) {
                 client.close();
             }
-            PATIENTLY.until(() -> memory.used() == 0);
+            eventually().until(memory::used, used -> used == 0);
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();
         }
@@ -91,7 +90,7 @@ class Http2OverloadIT {
     @Test
     void clientsThatCancelATenthOfTheirRequestsAreAllServed() throws IOException {
         connectAndSend(4);
-        PATIENTLY.until(() -> {
+        eventually().until(() -> {
             for (RawHttp2Client client : clients) {
                 for (int i = 0; i < 9; i++) {
                     client.finish(client.start());
@@ -120,7 +119,7 @@ class Http2OverloadIT {
         leaving.finish(UPLOAD);
         leaving.flush();
 
-        PATIENTLY.until(() -> leaving.answered.contains(UPLOAD) || leaving.closed.isDone());
+        eventually().until(() -> leaving.answered.contains(UPLOAD) || leaving.closed.isDone());
         assertThat(leaving.answered).containsExactlyInAnyOrder(UPLOAD, late);
         assertThat(leaving.goAways).as("no request is refused").containsExactly(Integer.MAX_VALUE);
     }
@@ -134,11 +133,13 @@ class Http2OverloadIT {
 
         started.stream().limit(2).forEach(upload -> upload.response().reset());
 
-        PATIENTLY.until(() -> leaving.goAways.size() == 2);
+        eventually().until(() -> leaving.goAways.size(), size -> size == 2);
         assertThat(leaving.goAways.get(1)).isBetween(UPLOAD, late - 1);
         leaving.finish(leaving.start());
         leaving.flush();
-        PATIENTLY.during(Duration.ofMillis(3500)).until(() -> finished.get() == 0);
+        eventually().during(Duration.ofMillis(3500)).until(finished::get, count -> count == 0);
+        assertServesAProbe();
+        assertThat(finished).as("only the probe").hasValue(1);
     }
 
     @Test
@@ -146,25 +147,21 @@ class Http2OverloadIT {
         overload();
 
         List<RawHttp2Client> during = connectAndSend(10);
-        try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
-            probe.setSoTimeout(30_000);
-            probe.getOutputStream().write("GET /health HTTP/1.1\r\nHost: app\r\n\r\n".getBytes(US_ASCII));
-            assertThat(probe.getInputStream().readNBytes(12)).asString(US_ASCII).isEqualTo("HTTP/1.1 200");
-        }
-        PATIENTLY.until(() -> during.stream().allMatch(client -> isServed(client) || client.closed.isDone()));
+        assertServesAProbe();
+        eventually().until(() -> during.stream().allMatch(client -> isServed(client) || client.closed.isDone()));
         long served = during.stream().filter(Http2OverloadIT::isServed).count();
         assertThat(served).isBetween(1L, 5L);
         assertThat(finished.get()).as("with the probe").isEqualTo(served + 1);
 
         slow = false;
         List<RawHttp2Client> after = connectAndSend(10);
-        PATIENTLY.until(() -> after.stream().allMatch(Http2OverloadIT::isServed));
+        eventually().until(() -> after.stream().allMatch(Http2OverloadIT::isServed));
     }
 
     @Test
     void rejectedRequestsStartTheShedding() {
         full = true;
-        PATIENTLY.until(() -> {
+        eventually().until(() -> {
             for (RawHttp2Client client : clients) {
                 for (int i = 0; i < 5; i++) {
                     client.finish(client.start());
@@ -202,7 +199,7 @@ class Http2OverloadIT {
 
     /** Cancels requests until a client gets a GOAWAY, and returns that client. */
     private RawHttp2Client overload() {
-        PATIENTLY.until(() -> {
+        eventually().until(() -> {
             for (RawHttp2Client client : clients) {
                 client.abandon(5);
                 client.flush();
@@ -210,6 +207,14 @@ class Http2OverloadIT {
             return clients.stream().anyMatch(RawHttp2Client::mustLeave);
         });
         return clients.stream().filter(RawHttp2Client::mustLeave).findFirst().orElseThrow();
+    }
+
+    private void assertServesAProbe() throws IOException {
+        try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
+            probe.setSoTimeout(30_000);
+            probe.getOutputStream().write("GET /health HTTP/1.1\r\nHost: app\r\n\r\n".getBytes(US_ASCII));
+            assertThat(probe.getInputStream().readNBytes(12)).asString(US_ASCII).isEqualTo("HTTP/1.1 200");
+        }
     }
 
     private void slowDown(EventLoop loop) {

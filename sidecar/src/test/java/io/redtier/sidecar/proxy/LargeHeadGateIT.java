@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import static io.redtier.sidecar.http.UnreadableResponseException.MAX_HEADER_BYTES;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 class LargeHeadGateIT {
+    /** Shorter than the time after which a waiting response fails. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
     /** Gives the minimum budget, and lets one response wait. */
     private static final int HEAP = 400 * 1024;
@@ -47,8 +49,8 @@ class LargeHeadGateIT {
             assertThat(results).hasSize(2).first().asString().contains("too many responses with large headers");
 
             budget.release(BUDGET);
-            await().atMost(PATIENCE).until(() -> results.contains("1000000"));
-            await("the reservation is returned").atMost(PATIENCE).until(() -> budget.tryReserve(BUDGET));
+            eventually().until(() -> results.contains("1000000"));
+            eventually("the reservation is returned").until(() -> budget.tryReserve(BUDGET));
             assertThat(budget.tryBeginWaiting()).isTrue();
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().join();

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ class OriginClientIT {
             assertThat(send(method, Version.HTTP_1_1).statusCode()).isEqualTo(200);
             if (used.size() < 4) {
                 // Longer than a POST trusts a connection, and shorter than one is kept.
-                Awaitility.await().pollDelay(Duration.ofMillis(1300)).until(() -> true);
+                Thread.sleep(1300);
             }
         }
         assertThat(used.get(1)).isSameAs(used.get(0));

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.recovery;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.testredis.NodeCertificate;
@@ -147,11 +147,10 @@ class Deployment implements AutoCloseable {
     }
 
     static void awaitRedis(String description, Callable<Boolean> condition) {
-        await(description)
+        eventually(description)
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200))
-                .atMost(Duration.ofSeconds(90))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(condition);
     }

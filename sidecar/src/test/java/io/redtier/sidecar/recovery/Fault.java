@@ -1,6 +1,6 @@
 package io.redtier.sidecar.recovery;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
 import io.redtier.testredis.RestartableRedis;
@@ -127,10 +127,7 @@ enum Fault {
     }
 
     private static void last(Duration duration) {
-        await().dontCatchUncaughtExceptions()
-                .pollDelay(duration)
-                .atMost(duration.plusMinutes(1))
-                .until(() -> true);
+        eventually().dontCatchUncaughtExceptions().pollDelay(duration).until(() -> true);
     }
 
     private static <T> T any(List<T> choices, Random random) {

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.recovery;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -95,9 +96,7 @@ final class Load implements AutoCloseable {
     @Override
     public void close() {
         stopped.countDown();
-        await("the load has stopped")
-                .dontCatchUncaughtExceptions()
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> threads.stream().noneMatch(Thread::isAlive));
+        eventually("the load has stopped").dontCatchUncaughtExceptions().until(() -> threads.stream()
+                .noneMatch(Thread::isAlive));
     }
 }

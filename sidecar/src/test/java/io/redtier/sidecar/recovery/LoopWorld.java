@@ -2,7 +2,6 @@ package io.redtier.sidecar.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Redtier;
@@ -12,6 +11,7 @@ import io.redtier.sidecar.Origin;
 import io.redtier.sidecar.Sidecar;
 import io.redtier.sidecar.Sidecars;
 import io.redtier.testredis.RestartableRedis;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -162,9 +162,9 @@ final class LoopWorld implements AutoCloseable {
 
     /** Polls so slowly that the requests of an assertion do not use up a quota. */
     static void eventually(ThrowingRunnable assertion) {
-        await().pollDelay(Duration.ZERO)
+        Waits.eventually()
+                .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(250))
-                .atMost(Duration.ofSeconds(60))
                 // Sentinels close the connections of a node whose role they change.
                 .ignoreExceptionsInstanceOf(JedisConnectionException.class)
                 .untilAsserted(assertion);

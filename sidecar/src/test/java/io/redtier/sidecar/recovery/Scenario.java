@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry.Mode;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.awaitility.core.ConditionFactory;
 /** One random sequence of faults in one mode, under load. The steps run one after the other, in {@link #threads}. */
 final class Scenario {
     private static final Duration RECOVERY = Duration.ofSeconds(10);
+    /** Excludes a recovery through the library's timers of a minute, and leaks that only they end. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     final ThreadGroup threads;
@@ -47,7 +49,7 @@ final class Scenario {
         clients.push(load);
         library.addTo(load);
         sidecar.addTo(load);
-        awaitAllOperations("before the faults", PATIENCE);
+        awaitAllOperations("before the faults", Waits.LIMIT);
         resourcesBefore = Resources.count(threads, redis);
     }
 
