@@ -1,9 +1,9 @@
 package io.redtier.sample;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -58,7 +58,7 @@ class AnswerTimeLimitIT {
             for (int i = 0; i < threads; i++) {
                 workers.execute(end::join);
             }
-            await("the shop is ready").atMost(SOON).untilAsserted(() -> given().get("/q/health/ready")
+            eventually("the shop is ready").untilAsserted(() -> given().get("/q/health/ready")
                     .then()
                     .statusCode(200)
                     .body("checks.name", hasItem("Graceful Shutdown")));
@@ -77,7 +77,7 @@ class AnswerTimeLimitIT {
             Function<String, Response> read = path -> given().header("X-User-Id", "crowd-" + users.incrementAndGet())
                     .header("Connection", "close")
                     .get(path);
-            await("the queue is long").atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+            eventually("the queue is long").untilAsserted(() -> assertThat(
                             ConcurrentCalls.of(Collections.nCopies(100, "/api/v1/payments/unknown"), read::apply))
                     .anySatisfy(answer -> answer.then()
                             .statusCode(503)
@@ -88,8 +88,7 @@ class AnswerTimeLimitIT {
         } finally {
             proxy.thaw();
         }
-        await("the backlog is processed")
-                .atMost(Duration.ofMinutes(2))
+        eventually("the backlog is processed")
                 .during(Duration.ofSeconds(2))
                 .until(() -> given().get("/q/metrics").asString().contains("uri=\"/overloaded\""));
     }
@@ -118,8 +117,7 @@ class AnswerTimeLimitIT {
             proxy.thaw();
         }
         // This request queues behind the others, and has the same time limit.
-        await("the backlog is processed")
-                .atMost(Duration.ofMinutes(2))
+        eventually("the backlog is processed")
                 .until(() -> given().get("/api/v1/products").statusCode() == 200);
         assertThat(database.query(
                                 "SELECT count(*) AS posts FROM post WHERE author = 'patient'",

@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.icegreen.greenmail.util.GreenMailUtil;
@@ -10,7 +10,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +36,7 @@ class CampaignIT {
                 .extract()
                 .path("id");
         String path = "/admin/campaigns/" + id;
-        await("one dead letter").atMost(Duration.ofSeconds(60)).untilAsserted(() -> ShopUser.anybody()
+        eventually("one dead letter").untilAsserted(() -> ShopUser.anybody()
                 .get("/admin/campaigns/dead-letters")
                 .then()
                 .rootPath("findAll { it.campaign == " + id + " }")
@@ -59,7 +58,7 @@ class CampaignIT {
     }
 
     private static void awaitMissing(String campaign, int missing) {
-        await("mails sent to all but " + missing).atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        eventually("mails sent to all but " + missing).untilAsserted(() -> {
             var progress = ShopUser.anybody().get(campaign).then().extract().jsonPath();
             assertThat(progress.getBoolean("complete")).isTrue();
             assertThat(progress.getInt("queued")).isGreaterThanOrEqualTo(25);

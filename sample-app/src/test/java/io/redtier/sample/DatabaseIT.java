@@ -1,9 +1,9 @@
 package io.redtier.sample;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -20,7 +20,6 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -175,7 +174,7 @@ class DatabaseIT {
             borrower.setAutoCommit(false);
             borrower.createStatement().execute("SELECT 1");
 
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            eventually().untilAsserted(() -> {
                 assertThat(metric("shop_pooler_servers_active")).isBetween(1.0, 10.0);
                 assertThat(metric("shop_pooler_clients_active")).isGreaterThanOrEqualTo(1);
                 assertThat(metric("shop_pooler_queries_total")).isPositive();

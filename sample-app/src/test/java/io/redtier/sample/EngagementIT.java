@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import io.quarkus.test.common.WithTestResource;
@@ -11,7 +11,6 @@ import io.redtier.runtime.BatchWriter.Change;
 import io.redtier.sample.product.engagement.ViewTable;
 import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -48,7 +47,7 @@ class EngagementIT {
         // Of a call that was refused it is not known whether it counted.
         assertThat(count).isBetween(1001 + Collections.frequency(answers, 200), 1031);
         as(UUID.randomUUID()).get("/api/v1/products/701/views").then().body("views", equalTo(count));
-        await("the database has them").atMost(Duration.ofSeconds(60)).until(() -> views.views(701) == count);
+        eventually("the database has them").until(() -> views.views(701), value -> value == count);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -12,7 +12,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -73,7 +72,7 @@ class NotificationIT {
     }
 
     private static void awaitLine(List<String> lines, String line) {
-        await(line).atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(lines)
+        eventually(line).untilAsserted(() -> assertThat(lines)
                 .anyMatch(found -> found.replace(": ", ":").equals(line)));
     }
 }

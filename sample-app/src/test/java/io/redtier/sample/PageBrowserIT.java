@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.test.common.WithTestResource;
@@ -15,7 +15,6 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,8 @@ class PageBrowserIT {
         ShopBackends.awaitConnected();
         show(1280, "light");
         browser.call("Page.navigate", Map.of("url", page.toString()));
-        eventually(
-                "the first figures", () -> assertThat(browser.text("#summary")).contains("Redis is available"));
+        eventually("the first figures")
+                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("Redis is available"));
     }
 
     @AfterEach
@@ -66,20 +65,16 @@ class PageBrowserIT {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
     }
 
-    private static void eventually(String what, org.awaitility.core.ThrowingRunnable check) {
-        await(what).atMost(Duration.ofSeconds(120)).untilAsserted(check);
-    }
-
     /** With the keyboard, as those do who have no mouse; again where a busy machine spoilt the outcome. */
     private void press(String trouble, String outcome) {
-        eventually("the outcome of " + trouble, () -> {
+        eventually("the outcome of " + trouble).untilAsserted(() -> {
             browser.evaluate("document.querySelector('[data-trouble=" + trouble + "]').focus()");
             Map<String, Object> enter =
                     Map.of("key", "Enter", "code", "Enter", "windowsVirtualKeyCode", 13, "text", "\r");
             browser.call("Input.dispatchKeyEvent", with(enter, "keyDown"));
             browser.call("Input.dispatchKeyEvent", with(enter, "keyUp"));
-            eventually("the end of " + trouble, () -> assertThat(browser.text("#outcome"))
-                    .doesNotContain("running"));
+            eventually("the end of " + trouble)
+                    .untilAsserted(() -> assertThat(browser.text("#outcome")).doesNotContain("running"));
             assertThat(browser.text("#outcome")).containsPattern(outcome).contains("None failed");
         });
     }
@@ -104,25 +99,27 @@ class PageBrowserIT {
     void eachButtonShowsAProtectionAtWorkAndMovesTheFigures() throws IOException {
         long hits = number("caches", "products", 1);
         press("visitors", "1,000 requests in");
-        eventually("hits", () -> assertThat(number("caches", "products", 1)).isGreaterThan(hits));
+        eventually("hits")
+                .untilAsserted(() -> assertThat(number("caches", "products", 1)).isGreaterThan(hits));
 
         long loads = number("caches", "products", 2);
         press("expire", "misses: \\d+");
-        eventually("loads", () -> assertThat(number("caches", "products", 2)).isGreaterThan(loads + 100));
+        eventually("loads")
+                .untilAsserted(() -> assertThat(number("caches", "products", 2)).isGreaterThan(loads + 100));
 
         long waited = number("caches", "products", 3);
         press("stampede", "misses: 1\\.");
-        eventually("averted loads", () -> assertThat(number("caches", "products", 3))
-                .isGreaterThan(waited));
+        eventually("averted loads")
+                .untilAsserted(() -> assertThat(number("caches", "products", 3)).isGreaterThan(waited));
 
         long refused = number("limits", "per-user", 2);
         press("burst", "rejected with 429: 195");
-        eventually("refused requests", () -> assertThat(number("limits", "per-user", 2))
-                .isGreaterThanOrEqualTo(refused + 195));
+        eventually("refused requests")
+                .untilAsserted(() -> assertThat(number("limits", "per-user", 2)).isGreaterThanOrEqualTo(refused + 195));
 
         press("pause", "1,000 requests in");
-        eventually(
-                "the pause is over", () -> assertThat(browser.text("#summary")).contains("Redis is available"));
+        eventually("the pause is over")
+                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("Redis is available"));
         assertThat(browser.text("#queries")).isNotEqualTo("0");
         assertThat(browser.evaluate("document.querySelectorAll('#traffic-chart polyline').length")
                         .asInt())

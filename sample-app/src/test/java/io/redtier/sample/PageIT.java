@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
@@ -14,7 +14,6 @@ import io.redtier.runtime.Redtier;
 import io.redtier.testredis.Slow;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +73,7 @@ class PageIT {
     void otherInstancesAnswerTheCall() {
         String other = """
                 {"instance": "other", "at": 1, "generation": 1, "meters": {"redtier.lock.calls": {"payment": {"acquired": 7}}}}""";
-        await("the other instance is heard").atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        eventually("the other instance is heard").untilAsserted(() -> {
             redtier.redis("shop/catalog").channel("figures").publish(other);
             figures()
                     .body("instances.instance", hasItem("other"))

@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
@@ -12,7 +12,6 @@ import io.redtier.sample.payment.PaymentTable;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -63,9 +62,8 @@ class PaymentIT {
     @Test
     void twentyRequestsForOneOrderPayItOnce() throws InterruptedException {
         // More calls than connections: who gets none is told, as by any 503, that nothing was paid, and tries again.
-        List<Integer> answers =
-                ConcurrentCalls.of(Collections.nCopies(20, order("tea-2")), body -> await("an answer other than 503")
-                        .atMost(Duration.ofSeconds(60))
+        List<Integer> answers = ConcurrentCalls.of(
+                Collections.nCopies(20, order("tea-2")), body -> eventually("an answer other than 503")
                         .until(() -> pay(body).statusCode(), status -> status != 503));
         assertThat(Collections.frequency(answers, 201))
                 .as("answers %s", answers)

@@ -1,6 +1,6 @@
 package io.redtier.sample;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,8 +77,7 @@ public final class PoolingProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        await("pgbouncer on port " + port + ", log in " + folder)
-                .atMost(Duration.ofSeconds(60))
+        eventually("pgbouncer on port " + port + ", log in " + folder)
                 .pollInterval(Duration.ofMillis(20))
                 .until(this::listens);
     }

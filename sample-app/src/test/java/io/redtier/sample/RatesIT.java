@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -63,7 +63,7 @@ class RatesIT {
                 .build()) {
             Rate rate = new Rate(currency, BigDecimal.ONE, Instant.EPOCH, false);
             redtier.cache("rates", Rate.class).invalidate(currency);
-            await().atMost(Duration.ofSeconds(60)).until(() -> older.cache("rates", Rate.class)
+            eventually().until(() -> older.cache("rates", Rate.class)
                     .get(currency, key -> rate)
                     .isHit());
         }
@@ -101,11 +101,8 @@ class RatesIT {
         } finally {
             service.fail(Duration.ZERO);
         }
-        await("the service is asked again")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> get("GBP").statusCode() == 200);
-        await("the rate is fresh again")
-                .atMost(Duration.ofSeconds(60))
+        eventually("the service is asked again").until(() -> get("GBP").statusCode(), code -> code == 200);
+        eventually("the rate is fresh again")
                 .untilAsserted(() -> get("CHF").then().body("stale", equalTo(false)));
     }
 

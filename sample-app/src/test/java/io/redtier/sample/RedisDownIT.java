@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -13,7 +13,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
-import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,10 +48,8 @@ class RedisDownIT {
     @AfterEach
     void repair() {
         redis.restart();
-        await("the cache works again").atMost(Duration.ofSeconds(60)).until(() -> get(51).header("X-Cache")
-                .equals("hit"));
-        await("payments work again")
-                .atMost(Duration.ofSeconds(60))
+        eventually("the cache works again").until(() -> get(51).header("X-Cache"), "hit"::equals);
+        eventually("payments work again")
                 .until(() -> pay(UUID.randomUUID().toString()).statusCode() == 201);
     }
 
@@ -107,7 +104,7 @@ class RedisDownIT {
     void aPolicyMayHaveReadsFailInsteadButNeverAWriteThatWasDone() {
         files.publish(2, redis.port(), ShopBackends.USER_LIMIT, "Fail");
         try {
-            await("the policy is in force").atMost(Duration.ofSeconds(60)).until(() -> get(61).statusCode() == 503);
+            eventually("the policy is in force").until(() -> get(61).statusCode(), code -> code == 503);
             get(61).then()
                     .contentType("application/problem+json")
                     .header("Retry-After", matchesPattern("[1-9]\\d*"))
@@ -121,6 +118,6 @@ class RedisDownIT {
         } finally {
             files.publish(3, redis.port(), ShopBackends.USER_LIMIT);
         }
-        await("reads go on again").atMost(Duration.ofSeconds(60)).until(() -> get(61).statusCode() == 200);
+        eventually("reads go on again").until(() -> get(61).statusCode(), code -> code == 200);
     }
 }

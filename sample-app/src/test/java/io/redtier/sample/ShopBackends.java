@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
@@ -12,7 +12,6 @@ import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -115,8 +114,7 @@ public final class ShopBackends implements QuarkusTestResourceLifecycleManager {
     /** Waits until the app has the policy document and a connection to Redis: before, it goes without. */
     public static void awaitConnected() {
         // As another user each time: this endpoint is limited, too.
-        await("the app is connected to Redis").atMost(Duration.ofSeconds(60)).untilAsserted(() -> given().header(
-                        "X-User-Id", UUID.randomUUID())
+        eventually("the app is connected to Redis").untilAsserted(() -> given().header("X-User-Id", UUID.randomUUID())
                 .get("/api/v1/policy")
                 .then()
                 .body("loaded", equalTo(true), "clusters.'shop/shop'", equalTo(true)));

@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
@@ -11,7 +11,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
@@ -53,8 +52,7 @@ class StockIT {
         units(UNITS).put("/api/v1/products/601/stock").then().statusCode(200);
         // Who is told that a backend is busy has bought nothing, and tries again.
         List<Integer> answers =
-                ConcurrentCalls.of(Collections.nCopies(BUYERS, 601L), product -> await("an answer other than 503")
-                        .atMost(Duration.ofSeconds(60))
+                ConcurrentCalls.of(Collections.nCopies(BUYERS, 601L), product -> eventually("an answer other than 503")
                         .until(() -> buy(product, 1).statusCode(), status -> status != 503));
         int sold = Collections.frequency(answers, 200);
         assertThat(sold + Collections.frequency(answers, 409))

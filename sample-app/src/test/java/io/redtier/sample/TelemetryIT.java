@@ -1,8 +1,8 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 
@@ -10,7 +10,6 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.redtier.runtime.Redtier;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class TelemetryIT {
         for (String source : new String[] {"miss", "hit"}) {
             given().header("X-User-Id", user).get("/api/v1/products/80").then().header("X-Cache", source);
         }
-        await("the traces are sent").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(traces.received())
+        eventually("the traces are sent").untilAsserted(() -> assertThat(traces.received())
                 .contains(
                         "GET /api/v1/products/{id}",
                         "shop.cache",

@@ -1,7 +1,7 @@
 package io.redtier.sample;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
@@ -18,7 +18,6 @@ import io.redtier.sample.product.engagement.ViewTable;
 import io.restassured.http.ContentType;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,8 +65,7 @@ class WithoutPolicyIT {
         files.publish(7, redis.port(), 3);
         awaitGeneration(7);
         ShopBackends.awaitConnected();
-        await("what is viewed most is cached before anybody reads it")
-                .atMost(Duration.ofSeconds(60))
+        eventually("what is viewed most is cached before anybody reads it")
                 .until(() ->
                         redtier.cache("products", Product.class).explain("5").where() == Where.REDIS);
         onlyWhoKnowsThePasswordIsAnAdmin();
@@ -107,8 +105,7 @@ class WithoutPolicyIT {
     }
 
     private static void awaitGeneration(int generation) {
-        await("document " + generation + " in force")
-                .atMost(Duration.ofSeconds(60))
+        eventually("document " + generation + " in force")
                 .untilAsserted(() -> given().get("/api/v1/policy").then().body("generation", equalTo(generation)));
     }
 }

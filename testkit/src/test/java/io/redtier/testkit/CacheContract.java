@@ -1,7 +1,7 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.redtier.runtime.Cache;
@@ -12,10 +12,8 @@ import io.redtier.runtime.WriteBehind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,10 +36,6 @@ abstract class CacheContract {
     @AfterEach
     void stop() {
         stage.close();
-    }
-
-    static void eventually(String what, Callable<Boolean> condition) {
-        await(what).atMost(60, TimeUnit.SECONDS).until(condition);
     }
 
     <T> Cache<T> cache(String name, Class<T> type) {
@@ -107,8 +101,8 @@ abstract class CacheContract {
         Cache<String> ahead = cache("ahead", String.class);
         ahead.get("42", key -> "old");
         stage.pass(Duration.ofMillis(2500));
-        eventually("the value is loaded again", () -> ahead.get("42", key -> "new")
-                .equals(new Lookup<>("new", Source.HIT)));
+        eventually("the value is loaded again")
+                .until(() -> ahead.get("42", key -> "new"), value -> value.equals(new Lookup<>("new", Source.HIT)));
     }
 
     @Test
@@ -135,10 +129,11 @@ abstract class CacheContract {
     @Test
     void aNearCacheServesFromMemoryAlsoWithoutRedis() {
         Cache<String> near = cache("near", String.class);
-        eventually(
-                "it is served from memory", () -> near.get("42", key -> "lamp").source() == Source.NEAR_HIT);
+        eventually("it is served from memory")
+                .until(() -> near.get("42", key -> "lamp").source() == Source.NEAR_HIT);
         stage.stopRedis();
-        eventually("Redis is missed", () -> near.get("42", key -> "never").equals(new Lookup<>("lamp", Source.STALE)));
+        eventually("Redis is missed")
+                .until(() -> near.get("42", key -> "never"), value -> value.equals(new Lookup<>("lamp", Source.STALE)));
     }
 
     @Test
@@ -151,7 +146,7 @@ abstract class CacheContract {
         assertThat(changes.stats().pending()).isEqualTo(1);
         changes.flushWith(batch -> batch.changes().forEach(change -> origin.put(change.key(), change.value())));
         stage.pass(Duration.ofSeconds(1));
-        eventually("the change is written", () -> "seven".equals(origin.get("42")));
-        eventually("nothing waits", () -> changes.stats().pending() == 0);
+        eventually("the change is written").until(() -> "seven".equals(origin.get("42")));
+        eventually("nothing waits").until(() -> changes.stats().pending(), count -> count == 0);
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.DoNotRetryException;
 import io.redtier.runtime.NewJob;
@@ -39,8 +39,7 @@ class InMemoryJobsTest {
 
             mail.work(job -> done.add(job.payload()));
 
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> mail.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            eventually().until(mail::stats, value -> value.equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
             assertThat(done).hasSize(100).doesNotHaveDuplicates();
         }
     }
@@ -59,8 +58,7 @@ class InMemoryJobsTest {
                         : new DoNotRetryException("bad");
             });
 
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> mail.stats().equals(new QueueStats(0, 0, 1, 1, Duration.ZERO)));
+            eventually().until(mail::stats, value -> value.equals(new QueueStats(0, 0, 1, 1, Duration.ZERO)));
             assertThat(mail.job("later").orElseThrow().attempts()).isZero();
         }
     }
@@ -74,11 +72,9 @@ class InMemoryJobsTest {
 
             mail.work(job -> {});
 
-            await().atMost(Duration.ofSeconds(60))
-                    .until(mail::stats, stats -> stats.waiting() == 2 && stats.running() == 0);
+            eventually().until(mail::stats, stats -> stats.waiting() == 2 && stats.running() == 0);
             kit.time().advance(Duration.ofHours(1));
-            await().atMost(Duration.ofSeconds(60))
-                    .until(mail::stats, stats -> stats.waiting() == 1 && stats.running() == 0);
+            eventually().until(mail::stats, stats -> stats.waiting() == 1 && stats.running() == 0);
         }
     }
 }

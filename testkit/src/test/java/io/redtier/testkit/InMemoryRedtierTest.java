@@ -1,8 +1,8 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.LockHandle;
@@ -13,7 +13,6 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,8 +76,7 @@ class InMemoryRedtierTest {
             kit.stopRedis();
             kit.time().advance(Duration.ofMillis(3600));
             kit.startRedis();
-            await("the library has reconnected")
-                    .atMost(30, TimeUnit.SECONDS)
+            eventually("the library has reconnected")
                     .until(() -> !kit.redtier().health().clusters().containsValue(false));
             kit.time().advance(Duration.ofSeconds(3));
             assertThat(held.isHeld()).isTrue();

@@ -1,7 +1,7 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -36,7 +36,6 @@ class ListedMetricsTest {
     private static final Pattern NAME = Pattern.compile("redtier_[a-z_]+");
 
     private static final QueueStats EMPTY = new QueueStats(0, 0, 0, 0, Duration.ZERO);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Others see to them: it takes replicas, a lost worker, a flood, a token issuer or a forged document, and some are the sidecar's. */
     private static final Set<String> RARE = Set.of(
@@ -108,16 +107,13 @@ class ListedMetricsTest {
         WriteBehind<String> changes = redtier.writeBehind("views", String.class);
         changes.flushWith(batch -> {});
         kit.time().advance(Duration.ofSeconds(1));
-        await("the change is written")
-                .atMost(PATIENCE)
-                .until(() -> changes.stats().pending() == 0);
+        eventually("the change is written").until(() -> changes.stats().pending(), count -> count == 0);
         try (LockHandle payment = redtier.lock("payment").acquire("7")) {
             assertThat(payment.isHeld()).isTrue();
         }
         redtier.queue("mail", String.class).add("hello");
         try (Workers workers = redtier.queue("mail", String.class).work(job -> {})) {
-            await("the mail is sent")
-                    .atMost(PATIENCE)
+            eventually("the mail is sent")
                     .until(() -> redtier.queue("mail", String.class).stats().equals(EMPTY) && workers.running() == 0);
         }
         redtier.limiter().charge(redtier.limiter().check("orders", "bob", 1), 2);

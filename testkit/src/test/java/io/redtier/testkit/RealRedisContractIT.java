@@ -1,6 +1,6 @@
 package io.redtier.testkit;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Instances;
@@ -50,10 +50,7 @@ class RealRedisContractIT extends RedtierContract {
 
             @Override
             public void pass(Duration time) {
-                await("time passes")
-                        .pollDelay(time)
-                        .atMost(time.multipliedBy(20))
-                        .until(() -> true);
+                eventually("time passes").pollDelay(time).until(() -> true);
             }
 
             @Override

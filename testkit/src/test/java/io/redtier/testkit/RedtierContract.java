@@ -1,5 +1,6 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,7 +83,7 @@ abstract class RedtierContract extends CacheContract {
         assertThat(renewed.isHeld()).isTrue();
         assertThat(stage.redtier().lock("payment").tryAcquire("7")).isEmpty();
         assertThat(shorter.isHeld()).isFalse();
-        eventually("its owner is told", lost::get);
+        eventually("its owner is told").until(lost::get);
         assertThat(once.tryAcquire("7")).isPresent();
     }
 
@@ -139,11 +140,11 @@ abstract class RedtierContract extends CacheContract {
                 throw new IllegalArgumentException("no such address");
             }
         })) {
-            eventually("the good one is done", () -> isIn(mail, "good", JobInfo.State.Completed));
-            eventually("the bad one has failed", () -> attempts.containsKey("bad"));
+            eventually("the good one is done").until(() -> isIn(mail, "good", JobInfo.State.Completed));
+            eventually("the bad one has failed").until(() -> attempts.containsKey("bad"));
             stage.pass(Duration.ofMillis(2100));
-            eventually("the bad one is dead", () -> isIn(mail, "bad", JobInfo.State.Dead));
-            eventually("the late one is done", () -> isIn(mail, "later", JobInfo.State.Completed));
+            eventually("the bad one is dead").until(() -> isIn(mail, "bad", JobInfo.State.Dead));
+            eventually("the late one is done").until(() -> isIn(mail, "later", JobInfo.State.Completed));
             assertThat(workers.running()).isGreaterThanOrEqualTo(0);
         }
         assertThat(attempts).isEqualTo(Map.of("good", 1, "bad", 2, "later", 1));
@@ -215,9 +216,9 @@ abstract class RedtierContract extends CacheContract {
                 listening.set(true);
             }
         });
-        eventually("the subscription stands", listening::get);
+        eventually("the subscription stands").until(listening::get);
         assertThat(stage.redtier().redis().channel("prices").publish("42")).isEqualTo(1);
-        eventually("it is heard", () -> heard.equals(List.of("42")));
+        eventually("it is heard").until(() -> heard.equals(List.of("42")));
     }
 
     @Test

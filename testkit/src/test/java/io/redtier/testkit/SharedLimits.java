@@ -1,7 +1,5 @@
 package io.redtier.testkit;
 
-import static org.awaitility.Awaitility.await;
-
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RateLimiter;
@@ -9,6 +7,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import org.awaitility.core.ConditionFactory;
 /** Instances that share the limits l0, l1 and so on, an in-memory Redis, and one clock that only the test advances. */
 final class SharedLimits implements AutoCloseable {
     static final RequestAttributes ANN = request("ann", "192.0.2.1");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     final InMemoryRedtier kit;
     /** Leaves every decision to Redis, as versions before 0.3.0 do. */
@@ -59,10 +57,7 @@ final class SharedLimits implements AutoCloseable {
     }
 
     static ConditionFactory eventually() {
-        return await().pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(2))
-                .atMost(PATIENCE);
+        return Waits.eventually().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2));
     }
 
     /** Starts an instance with the default settings. */

@@ -1,7 +1,7 @@
 package io.redtier.testkit;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExplanation;
@@ -107,7 +107,7 @@ class ValueTtlTest {
     void aValueIsNotServedStaleAfterItsTtl() {
         Cache<Token> reader = redtier.cache("near", Token.class);
         cache("near").put("1", new Token(60));
-        await().atMost(MINUTE).until(() -> reader.get("1", key -> null).source() == Source.NEAR_HIT);
+        eventually().until(() -> reader.get("1", key -> null).source(), source -> source == Source.NEAR_HIT);
         kit.stopRedis();
         assertThat(reader.get("1", key -> null).value()).isEqualTo(new Token(60));
 
@@ -125,6 +125,6 @@ class ValueTtlTest {
 
         kit.time().advance(Duration.ofSeconds(47));
         assertThat(tokens.get("1", key -> new Token(120)).value()).isEqualTo(new Token(60));
-        await().atMost(MINUTE).until(() -> tokens.explain("1").ttl().equals(Duration.ofMinutes(2)));
+        eventually().until(() -> tokens.explain("1").ttl(), value -> value.equals(Duration.ofMinutes(2)));
     }
 }

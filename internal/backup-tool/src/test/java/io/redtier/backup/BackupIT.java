@@ -1,14 +1,15 @@
 package io.redtier.backup;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.testredis.ImageTools;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,6 @@ import redis.clients.jedis.params.SetParams;
 /** Backups of real Redis servers, to a folder and to an S3 server, loaded again by real ones. */
 class BackupIT {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int KEYS = 3000;
     private static final int VALUE_BYTES = 1 << 17;
 
@@ -156,9 +156,9 @@ class BackupIT {
         CompletableFuture<Integer> status = CompletableFuture.supplyAsync(
                 () -> Backup.run("restore", environment(folder(volume), "shop/cache/one", List.of(), client.host())));
 
-        await("the good shard is given out").atMost(PATIENCE).until(() -> client.fetch(0));
+        eventually("the good shard is given out").until(() -> client.fetch(0));
         assertThat(client.fetch(1)).isFalse();
-        assertThat(status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(status.get(Waits.LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1);
         assertThat(lastWords()).contains("shop/cache/one/shard-1.rdb.gz is corrupt");
     }
 
@@ -219,7 +219,7 @@ class BackupIT {
                 "shop/cache/one",
                 RedisCredentials.in(directory, Optional.empty()),
                 "127.0.1.7",
-                new Verification(1, PATIENCE),
+                new Verification(1, Duration.ofMinutes(1)),
                 () -> "{}")) {
             server.offer(List.of());
             Files.writeString(password, "after");
@@ -262,7 +262,7 @@ class BackupIT {
         Process script = builder.start();
         try {
             assertThat(CompletableFuture.supplyAsync(() -> Backup.run("backup", job)))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(Waits.LIMIT)
                     .isEqualTo(0);
         } finally {
             List<ProcessHandle> children = script.descendants().toList();
@@ -292,8 +292,7 @@ class BackupIT {
                 () -> Backup.run("backup", environment(destination, path, expired, client.host())));
         for (int shard = 0; shard < 2; shard++) {
             int number = shard;
-            await("shard " + shard + " can be fetched, or the backup has failed")
-                    .atMost(PATIENCE)
+            eventually("shard " + shard + " can be fetched, or the backup has failed")
                     .until(() -> status.isDone() || client.fetch(number));
             if (status.isDone()) {
                 break;
@@ -303,7 +302,7 @@ class BackupIT {
                     .endsWith("\"loaded\":" + shard + "}");
             client.loaded(shard, client.count(shard));
         }
-        return status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return status.get(Waits.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private Map<String, String> environment(Destination destination, String path, List<String> expired) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.testredis.RedisProcess;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -124,7 +125,7 @@ class RdbEndIT {
     /** Returns a file with one key that a real server has written. */
     private byte[] save(String... options) throws IOException {
         try (RedisProcess server = RedisProcess.start(volume, options);
-                Jedis jedis = new Jedis(server.host(), 6379, (int) RestorePod.PATIENCE.toMillis())) {
+                Jedis jedis = new Jedis(server.host(), 6379, (int) Waits.LIMIT.toMillis())) {
             jedis.set("key", "value");
             jedis.save();
         }

@@ -1,12 +1,11 @@
 package io.redtier.backup;
 
 import static io.redtier.backup.RestorePod.MAPPER;
-import static io.redtier.backup.RestorePod.PATIENCE;
 import static io.redtier.backup.RestorePod.address;
 import static io.redtier.backup.RestorePod.output;
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.testredis.NeedsServers;
@@ -14,6 +13,7 @@ import io.redtier.testredis.ProtectedBus;
 import io.redtier.testredis.RedisProcess;
 import io.redtier.testredis.ServerLine;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class RdbImportIT {
     static void start() throws IOException {
         writer = RedisProcess.start(
                 shared, "--databases", "32", "--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes");
-        source = new Jedis(writer.host(), 6379, (int) PATIENCE.toMillis());
+        source = new Jedis(writer.host(), 6379, (int) Waits.LIMIT.toMillis());
     }
 
     @AfterAll
@@ -257,10 +257,9 @@ class RdbImportIT {
         builder.environment().put("PATH", path);
         Process server = builder.start();
         try {
-            await().atMost(PATIENCE)
-                    .until(() -> output("redis-cli", "-s", socket, "PING").startsWith("PONG"));
+            eventually().until(() -> output("redis-cli", "-s", socket, "PING"), value -> value.startsWith("PONG"));
             output(("redis-cli -s " + socket + " " + first).split(" ", -1));
-            await().atMost(PATIENCE).until(() -> output(("redis-cli -s " + socket + " " + last).split(" ", -1))
+            eventually().until(() -> output(("redis-cli -s " + socket + " " + last).split(" ", -1))
                     .startsWith("1"));
             output("redis-cli", "-s", socket, "SAVE");
         } finally {

@@ -1,15 +1,15 @@
 package io.redtier.backup;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.testredis.ImageTools;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 /** Runs the containers of a restore pod as local processes and threads. */
 final class RestorePod {
     static final ObjectMapper MAPPER = new ObjectMapper();
-    static final Duration PATIENCE = Duration.ofSeconds(60);
     static final Path SCRIPTS =
             Path.of("../../operator/src/main/resources/redtier/rediscluster").toAbsolutePath();
 
@@ -97,7 +96,7 @@ final class RestorePod {
         Map<String, String> copy = Map.copyOf(environment);
         CompletableFuture<Integer> status =
                 CompletableFuture.supplyAsync(() -> Backup.run(command, copy), work -> new Thread(work).start());
-        await().atMost(PATIENCE).until(() -> {
+        eventually().until(() -> {
             if (!status.isDone()) {
                 return cli("SHARDS").matches("\\d+\\s*");
             }
@@ -112,7 +111,7 @@ final class RestorePod {
     }
 
     String result(CompletableFuture<Integer> status) throws Exception {
-        int exit = status.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        int exit = status.get(Waits.LIMIT.toSeconds(), TimeUnit.SECONDS);
         String message = Files.readString(pod.resolve("result"));
         assertThat(exit).as(message).isEqualTo(message.startsWith("{") ? 0 : 1);
         return message;

@@ -1,6 +1,6 @@
 package io.redtier.backup;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.testredis.ReservedPorts;
@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -64,7 +63,7 @@ final class S3Server implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("s3proxy.log").toFile())
                 .start();
-        await("the S3 server listens").atMost(Duration.ofSeconds(60)).until(this::listens);
+        eventually("the S3 server listens").until(this::listens);
         try (S3Client client = client().build()) {
             client.createBucket(request -> request.bucket(BUCKET));
         }

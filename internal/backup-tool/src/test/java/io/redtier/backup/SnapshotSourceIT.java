@@ -1,15 +1,14 @@
 package io.redtier.backup;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisNode;
 import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
@@ -26,8 +25,7 @@ class SnapshotSourceIT {
 
     @Test
     void aShardIsNotSavedWhileItImportsSlots() throws IOException {
-        ConditionFactory eventually =
-                await().atMost(Duration.ofSeconds(60)).ignoreExceptionsInstanceOf(JedisDataException.class);
+        ConditionFactory retrying = eventually().ignoreExceptionsInstanceOf(JedisDataException.class);
         try (RedisNode source = node();
                 RedisNode target = node();
                 RedisNode replica = node()) {
@@ -35,12 +33,12 @@ class SnapshotSourceIT {
             target.run("CLUSTER ADDSLOTSRANGE 0 99");
             target.run("CLUSTER MEET " + source.host + " 6379");
             target.run("CLUSTER MEET " + replica.host + " 6379");
-            eventually.untilAsserted(() -> replica.run("CLUSTER REPLICATE " + target.ask(Jedis::clusterMyId)));
-            eventually.untilAsserted(
+            retrying.untilAsserted(() -> replica.run("CLUSTER REPLICATE " + target.ask(Jedis::clusterMyId)));
+            retrying.untilAsserted(
                     () -> source.run(jedis -> IntStream.range(0, 600).forEach(i -> jedis.set("{a}" + i, "value"))));
             source.run("CONFIG SET rdb-key-save-delay 1000000");
-            eventually.untilAsserted(() -> target.run("CLUSTER MIGRATION IMPORT 100 16383"));
-            eventually.until(() -> replica.info("master_link_status").equals("up")
+            retrying.untilAsserted(() -> target.run("CLUSTER MIGRATION IMPORT 100 16383"));
+            retrying.until(() -> replica.info("master_link_status").equals("up")
                     && !replica.info("db0").isEmpty());
 
             assertThatThrownBy(() -> slots(target)).hasMessage("slots are being migrated");
@@ -48,7 +46,7 @@ class SnapshotSourceIT {
             assertThat(slots(source)).isEqualTo("100-16383");
 
             target.run("CLUSTER MIGRATION CANCEL ALL");
-            eventually.until(() -> replica.info("db0").isEmpty());
+            retrying.until(() -> replica.info("db0").isEmpty());
             assertThat(slots(replica)).isEqualTo("0-99");
         }
     }

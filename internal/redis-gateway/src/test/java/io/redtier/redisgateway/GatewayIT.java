@@ -1,8 +1,8 @@
 package io.redtier.redisgateway;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.RedisProcess;
 import io.redtier.testredis.ReservedPorts;
@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +60,8 @@ class GatewayIT {
         }
         nodes.forEach(node -> {
             try (Jedis jedis = new Jedis(node.host(), 6379)) {
-                await("they form a cluster").atMost(Duration.ofSeconds(60)).until(() -> jedis.clusterInfo()
-                        .contains("cluster_state:ok"));
+                eventually("they form a cluster")
+                        .until(() -> jedis.clusterInfo().contains("cluster_state:ok"));
             }
         });
         gateway = Gateway.start(Map.of(

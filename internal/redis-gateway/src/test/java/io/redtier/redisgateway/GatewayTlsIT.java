@@ -1,7 +1,7 @@
 package io.redtier.redisgateway;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.ReservedPorts;
 import io.vertx.core.Vertx;
@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,9 +44,8 @@ class GatewayTlsIT {
 
             issue("renewed");
             gateway.renew();
-            await("the gateway presents the renewed certificate")
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> connect(port, ACCEPTED).contains("renewed"));
+            eventually("the gateway presents the renewed certificate")
+                    .until(() -> connect(port, ACCEPTED), value -> value.contains("renewed"));
             assertRestricted(port);
         } finally {
             vertx.close().toCompletionStage().toCompletableFuture().get();

@@ -34,7 +34,7 @@ class RelayFaultsIT extends RelayFixture {
         RedisNode restricted = filled("user copy on >secret +psync +info");
         source = standalone(restricted, new Login("copy", "secret"));
         applyConfig();
-        await().until(() -> status(0).problem().message().contains("REPLCONF"));
+        await().until(() -> status(0).problem().message(), value -> value.contains("REPLCONF"));
         restricted.run("ACL SETUSER copy +replconf");
         awaitInSync(0, restricted, follower);
     }
@@ -91,7 +91,7 @@ class RelayFaultsIT extends RelayFixture {
     void followsASourceThatRestartsWithItsData() throws IOException {
         RedisNode primary = filled("appendonly yes");
         primary.run("BGREWRITEAOF");
-        await().until(() -> primary.info("aof_rewrite_in_progress").equals("0"));
+        await().until(() -> primary.info("aof_rewrite_in_progress"), "0"::equals);
         startRelay();
         RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);
@@ -99,7 +99,7 @@ class RelayFaultsIT extends RelayFixture {
         primary.close();
         awaitProblem(0, Reason.SourceUnreachable);
         long lag = status(0).lagMillis();
-        await().until(() -> status(0).lagMillis() > lag);
+        await().until(() -> status(0).lagMillis(), value -> value > lag);
         primary.start();
         primary.run("SET later 1");
 
@@ -208,7 +208,7 @@ class RelayFaultsIT extends RelayFixture {
                 jedis.set("large", megabyte);
             }
         });
-        await().until(() -> status(0).links().get(0).lagMillis() > 2000);
+        await().until(() -> status(0).links().get(0).lagMillis(), value -> value > 2000);
 
         assertThat(status(0).links().get(0).lagBytes()).isGreaterThan(100L << 20);
         assertThat(Long.parseLong(primary.info("mem_total_replication_buffers")))
@@ -221,7 +221,7 @@ class RelayFaultsIT extends RelayFixture {
     void doesNotSatisfyAWaitInPlaceOfTheSourcesReplica() throws IOException {
         RedisNode primary = filled();
         RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT);
-        await().until(() -> primary.info("slave0").contains("state=online"));
+        await().until(() -> primary.info("slave0"), value -> value.contains("state=online"));
         startRelay();
         RedisNode follower = follower(PORT);
         awaitInSync(0, primary, follower);

@@ -1,5 +1,6 @@
 package io.redtier.relay;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.relay.api.RelayClient;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +53,7 @@ abstract class RelayFixture {
     }
 
     static ConditionFactory await() {
-        return Awaitility.await()
-                .pollInterval(Duration.ofMillis(50))
-                .atMost(Duration.ofSeconds(90))
-                .ignoreExceptionsInstanceOf(JedisException.class);
+        return eventually().pollInterval(Duration.ofMillis(50)).ignoreExceptionsInstanceOf(JedisException.class);
     }
 
     static Target target(Path certificate, int maxRdbVersion, long maxDataBytes) {

@@ -32,7 +32,7 @@ class RelaySourcesIT extends RelayFixture {
         RedisNode primary = redis();
         primary.run("DEBUG POPULATE 1000");
         RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT, "replica-priority 200");
-        await().until(() -> replica.info("master_link_status").equals("up"));
+        await().until(() -> replica.info("master_link_status"), "up"::equals);
         String sentinelHost = RedisNode.loopbackAddress(); // Nothing listens here.
         source = standalone(primary, null);
         startRelay();
@@ -55,7 +55,7 @@ class RelaySourcesIT extends RelayFixture {
         assertThat(primary.info("slave1")).contains(",port=0,state=online");
 
         primary.close();
-        await().until(() -> replica.info("role").equals("master"));
+        await().until(() -> replica.info("role"), "master"::equals);
         replica.run("SET after-the-failover 1");
 
         awaitInSync(0, replica, follower);
@@ -68,7 +68,7 @@ class RelaySourcesIT extends RelayFixture {
         RedisNode primary = redis();
         primary.run("DEBUG POPULATE 1000");
         RedisNode replica = redis("replicaof " + primary.host + " " + RedisNode.PORT);
-        await().until(() -> replica.info("master_link_status").equals("up"));
+        await().until(() -> replica.info("master_link_status"), "up"::equals);
         try (Forwarder service = new Forwarder(primary)) {
             source = new Source("Standalone", List.of(service.address()), null, null, null, null);
             startRelay();
@@ -130,7 +130,7 @@ class RelaySourcesIT extends RelayFixture {
         awaitInSync(1, second, secondCopy);
 
         // The only endpoint is lost, so the relay has to ask the nodes that it has discovered.
-        await().until(() -> replica.keys() == 1);
+        await().until(replica::keys, value -> value == 1);
         first.close();
         replica.run("CLUSTER FAILOVER TAKEOVER");
         await().untilAsserted(() -> replica.run("SET {b}2 1"));

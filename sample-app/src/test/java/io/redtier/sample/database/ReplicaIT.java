@@ -1,7 +1,7 @@
 package io.redtier.sample.database;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.lang.reflect.InvocationTargetException;
@@ -9,7 +9,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,8 +54,7 @@ class ReplicaIT {
                         Statement statement = connection.createStatement()) {
                     statement.execute("CREATE TABLE seen (id bigint)");
                 }
-                await("what is written reaches the replica")
-                        .atMost(Duration.ofSeconds(60))
+                eventually("what is written reaches the replica")
                         .until(() -> answer(database, "SELECT to_regclass('seen') IS NOT NULL", true));
 
                 replica.close();

@@ -1,8 +1,8 @@
 package io.redtier.sample.odd;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 
 import io.quarkus.test.common.WithTestResource;
@@ -12,7 +12,6 @@ import io.redtier.sample.RedisServer;
 import io.redtier.sample.ShopBackends;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,8 +72,7 @@ class AdminIT {
     }
 
     private static void awaitStatus(int status) {
-        await("/admin answers " + status)
-                .atMost(Duration.ofSeconds(60))
+        eventually("/admin answers " + status)
                 .until(() -> given().get("/admin/prices").statusCode() == status);
     }
 

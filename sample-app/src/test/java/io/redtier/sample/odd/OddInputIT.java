@@ -1,7 +1,7 @@
 package io.redtier.sample.odd;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -162,9 +162,8 @@ class OddInputIT {
         request.headers().forEach(builder::setHeader);
         try {
             // That a server is busy for a moment is no fault of the endpoint.
-            Answer answer = await("an answer other than 503 to " + request)
+            Answer answer = eventually("an answer other than 503 to " + request)
                     .pollDelay(Duration.ZERO)
-                    .atMost(Duration.ofSeconds(60))
                     .until(() -> send(builder.build()), sent -> sent.status() != 503);
             if (answer.text().contains(secret)) {
                 return "what belongs to somebody else is told: " + answer.text();

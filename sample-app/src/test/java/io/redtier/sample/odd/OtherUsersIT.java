@@ -1,8 +1,8 @@
 package io.redtier.sample.odd;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -137,9 +137,8 @@ class OtherUsersIT {
                 parameter -> names.getOrDefault(
                         parameter.name(), parameter.in().equals("path") ? parameter.example() : null),
                 endpoint.body().isMissingNode() ? null : body.toString());
-        return await("an answer other than 503 to " + request)
+        return eventually("an answer other than 503 to " + request)
                 .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(60))
                 .until(() -> send(request), answer -> answer.statusCode() != 503);
     }
 

@@ -1,9 +1,9 @@
 package io.redtier.sample.odd;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -169,9 +169,8 @@ class OutagesIT {
             Request request = request(endpoint, user, order);
             // Where it is to go on, that a server is busy for a moment is another matter.
             return GOES_ON.equals(stated.get(endpoint.toString()))
-                    ? await("an answer other than 503 to " + request)
+                    ? eventually("an answer other than 503 to " + request)
                             .pollDelay(Duration.ZERO)
-                            .atMost(Duration.ofSeconds(60))
                             .until(() -> send(request), answer -> !answer.equals("503"))
                     : send(request);
         });

@@ -3,8 +3,8 @@ package io.redtier.spring;
 import static io.redtier.spring.ProviderApp.CAFFEINE;
 import static io.redtier.spring.ProviderApp.DATA_REDIS;
 import static io.redtier.spring.ProviderApp.JCACHE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,6 @@ class CachePolicyChangesIT {
 
     private static final String PLAIN = "\"ttl\": \"1h\"";
     private static final String TAGGED = PLAIN + ", \"tags\": {}";
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path mounts;
@@ -84,13 +82,13 @@ class CachePolicyChangesIT {
         }
         for (ProviderApp app : apps) {
             Redtier redtier = app.context().getBean(Redtier.class);
-            await().atMost(TIMEOUT).until(() -> redtier.generation() == generation);
+            eventually().until(redtier::generation, current -> current == generation);
             Instances.awaitConnected(redtier);
         }
     }
 
     private static void awaitCaching(ProviderApp... apps) {
-        await().atMost(TIMEOUT).until(() -> Arrays.stream(apps).allMatch(ProviderApp::isCaching));
+        eventually().until(() -> Arrays.stream(apps).allMatch(ProviderApp::isCaching));
     }
 
     @ParameterizedTest
@@ -119,7 +117,7 @@ class CachePolicyChangesIT {
             first.products().evict("during");
             declare(PLAIN, first, second);
             assertThat(first.read("during", "new")).isEqualTo("new");
-            await().atMost(TIMEOUT).until(() -> second.read("during", "new").equals("new"));
+            eventually().until(() -> second.read("during", "new"), "new"::equals);
         }
     }
 
@@ -175,7 +173,7 @@ class CachePolicyChangesIT {
             reader.read("1", "shared");
             Cache later = reader.context().getBean(CacheManager.class).getCache("later");
             later.put("1", "changed");
-            await().atMost(TIMEOUT).until(() -> redis.exists("products::1", "later::1") == 2);
+            eventually().until(() -> redis.exists("products::1", "later::1"), value -> value == 2);
 
             // One thread purges the provider's caches in order, so the second purge shows that the first is not
             // pending.
@@ -195,7 +193,7 @@ class CachePolicyChangesIT {
                             Map.of(),
                             Map.of()),
                     reader);
-            await().atMost(TIMEOUT).until(() -> !redis.exists("later::1"));
+            eventually().until(() -> !redis.exists("later::1"));
 
             assertThat(redis.exists("products::1")).isTrue();
         }
@@ -206,9 +204,9 @@ class CachePolicyChangesIT {
         try (ProviderApp first = start(DATA_REDIS);
                 ProviderApp second = start(DATA_REDIS)) {
             first.products().update("1", "old");
-            await().atMost(TIMEOUT).until(() -> second.cache().get("1") != null);
+            eventually().until(() -> second.cache().get("1") != null);
             declare(PLAIN, first);
-            await().atMost(TIMEOUT).until(() -> second.cache().get("1") == null);
+            eventually().until(() -> second.cache().get("1") == null);
             second.read("2", "old");
             assertThat(second.read("2", "new")).isEqualTo("old");
             first.products().evict("2");
@@ -248,7 +246,7 @@ class CachePolicyChangesIT {
             declare(onlyCopy, app);
             app.products().update("session", "kept");
             withdraw(app);
-            await().atMost(TIMEOUT).until(() -> app.warnings().contains("could delete other data"));
+            eventually().until(app::warnings, value -> value.contains("could delete other data"));
             assertThat(app.read("1", "new")).isEqualTo("new");
             app.products().evict("1");
 

@@ -2,9 +2,9 @@ package io.redtier.spring;
 
 import static io.redtier.spring.ProviderApp.CAFFEINE;
 import static io.redtier.spring.ProviderApp.DATA_REDIS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.testing.OneRedis;
@@ -276,7 +276,7 @@ class CacheProvidersIT {
             assertThat(app.read("1", "new")).isEqualTo("new");
 
             redis.configSet("min-replicas-to-write", "0");
-            await().atMost(Duration.ofSeconds(60)).until(() -> !redis.exists("products::1"));
+            eventually().until(() -> !redis.exists("products::1"));
         }
     }
 }

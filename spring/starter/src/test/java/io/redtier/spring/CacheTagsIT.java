@@ -1,8 +1,8 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
@@ -149,7 +149,7 @@ class CacheTagsIT {
             CompletableFuture<Long> slow = new CompletableFuture<>();
             shop.changeLater(slow).cancel(false);
             slow.complete(5L);
-            await("invalidation after the caller gave up")
+            eventually("invalidation after the caller gave up")
                     .until(() -> !shop.sync(5).equals(afterRollback));
 
             List<Item> raced = shop.list("raced", () -> shop.change("item:1"));

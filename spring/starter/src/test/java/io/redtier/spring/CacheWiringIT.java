@@ -1,8 +1,8 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -203,8 +203,9 @@ class CacheWiringIT {
                     mounted.resolve("policies.json"),
                     PolicyDocuments.write(Documents.cacheDocument(REDIS.server().address(), "\"ttl\": \"1h\"")
                             .withGeneration(0)));
-            await().untilAsserted(() ->
-                    assertThat(redtier.document().orElseThrow().caches()).containsOnlyKeys("products"));
+            eventually().untilAsserted(() -> assertThat(
+                            redtier.document().orElseThrow().caches())
+                    .containsOnlyKeys("products"));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.Slow;
@@ -127,6 +127,7 @@ class CachedValuesIT {
         return Applications.start(Applications.builder(REDIS.server(), Service.class)
                 .properties(
                         "redtier.redis.key-prefix=shared:",
+                        "redtier.caches.a.stampede-protection.lease=10m",
                         "redtier.caches.b.ttl=1h",
                         "redtier.cache.signing-key=a-key-for-this-test"));
     }
@@ -246,7 +247,7 @@ class CachedValuesIT {
         assertThat(one().failing("failing").onErrorComplete().block()).isNull();
 
         try (Jedis redis = REDIS.server().connect()) {
-            await().until(() -> redis.keys("*{failing}:lease").isEmpty());
+            eventually().until(() -> redis.keys("*{failing}:lease").isEmpty());
         }
     }
 

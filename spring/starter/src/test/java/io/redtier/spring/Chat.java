@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import java.net.URI;
@@ -49,7 +49,7 @@ final class Chat {
     }
 
     private static void awaitIdle(Redtier redtier, long tokens) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        eventually().untilAsserted(() -> {
             assertThat(redtier.semaphore("running").availablePermits("all")).isEqualTo(1);
             assertThat(redtier.limiter().explain("tokens", "all").now().remaining())
                     .isEqualTo(tokens);

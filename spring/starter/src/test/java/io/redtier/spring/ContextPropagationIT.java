@@ -1,8 +1,8 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -17,7 +17,6 @@ import io.redtier.runtime.Workers;
 import io.redtier.runtime.testing.AgedValues;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -152,7 +151,7 @@ class ContextPropagationIT {
     }
 
     private static String refreshed(Callable<String> read) {
-        return await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(read, value -> !value.equals("old"));
+        return eventually().pollInSameThread().until(read, value -> !value.equals("old"));
     }
 
     private static String load(AsyncCache<String> cache, String key) {
@@ -243,7 +242,7 @@ class ContextPropagationIT {
             MDC.put("order", "7");
             TENANT.set("south");
         })) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            eventually().until(() -> {
                 mails.add("welcome");
                 return left.isDone();
             });

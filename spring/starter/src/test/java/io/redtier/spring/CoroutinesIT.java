@@ -1,8 +1,8 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
@@ -117,6 +117,7 @@ class CoroutinesIT {
         app = Applications.start(Applications.builder(servers.primary(), Suspending.class, Flows.class)
                 .properties(
                         "spring.aop.proxy-target-class=false",
+                        "redtier.locks.order.lease=10m",
                         "redtier.locks.order.max-wait=0s",
                         "redtier.caches.a.tags.enabled=true"));
     }
@@ -143,7 +144,7 @@ class CoroutinesIT {
         step.result().complete(Unit.INSTANCE);
         call.get(30, TimeUnit.SECONDS);
         assertThat(flows().read(step.id())).isNotEqualTo(before);
-        await().until(() -> isFree(step));
+        eventually().until(() -> isFree(step));
     }
 
     @ParameterizedTest
@@ -156,7 +157,7 @@ class CoroutinesIT {
         step.result().completeExceptionally(new IOException("declined"));
 
         assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(IOException.class);
-        await().until(() -> isFree(step));
+        eventually().until(() -> isFree(step));
     }
 
     @ParameterizedTest
@@ -169,12 +170,12 @@ class CoroutinesIT {
         call.cancel(false);
         int before = flows().read(step.id());
         try {
-            await().during(Duration.ofMillis(200)).until(() -> !isFree(step));
+            eventually().during(Duration.ofMillis(200)).until(() -> !isFree(step));
         } finally {
             step.result().complete(Unit.INSTANCE);
         }
 
-        await().until(() -> isFree(step) && flows().read(step.id()) != before);
+        eventually().until(() -> isFree(step) && flows().read(step.id()) != before);
     }
 
     @ParameterizedTest
@@ -187,7 +188,7 @@ class CoroutinesIT {
 
         call.cancel(false);
 
-        await().until(() -> isFree(step));
+        eventually().until(() -> isFree(step));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.AgedValues;
@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -124,14 +123,13 @@ class KeptValuesIT {
                         "redtier.policy-directory=" + policies);
                 Jedis redis = REDIS.server().connect()) {
             other.products().update("1", "session");
-            await().until(() -> redis.exists("products::1"));
+            eventually().until(() -> redis.exists("products::1"));
             byte[] document = PolicyDocuments.write(Documents.cacheDocument(
                     REDIS.server().address(), "\"ttl\": \"1h\", \"onRedisFailure\": {\"mode\": \"Fail\"}"));
             Path next = Files.write(policies.resolve("next"), document);
             Files.move(next, policies.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
 
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> other.warnings().contains("no longer uses") || !redis.exists("products::1"));
+            eventually().until(() -> other.warnings().contains("no longer uses") || !redis.exists("products::1"));
             assertThat(redis.exists("products::1")).isTrue();
         }
     }

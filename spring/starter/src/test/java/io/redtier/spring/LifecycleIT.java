@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
@@ -139,7 +139,7 @@ class LifecycleIT {
 
     @Test
     void workersKeepTheJvmAliveUntilTheyAreClosed() {
-        await().until(() -> !keepsJvmAlive());
+        eventually().until(() -> !keepsJvmAlive());
         try (ConfigurableApplicationContext app = start()) {
             Queue<String> mail = mail(app.getBean(Redtier.class));
             assertThat(keepsJvmAlive()).as("without workers").isFalse();
@@ -147,7 +147,7 @@ class LifecycleIT {
             Workers workers = mail.work(job -> {});
             assertThat(keepsJvmAlive()).isTrue();
             workers.close();
-            await().until(() -> !keepsJvmAlive());
+            eventually().until(() -> !keepsJvmAlive());
 
             CompletableFuture<String> handled = new CompletableFuture<>();
             mail.work(job -> handled.complete(job.payload()));
@@ -157,12 +157,12 @@ class LifecycleIT {
             assertThat(handled).succeedsWithin(Duration.ofSeconds(30));
             assertThat(keepsJvmAlive()).isTrue();
         }
-        await().until(() -> !keepsJvmAlive());
+        eventually().until(() -> !keepsJvmAlive());
     }
 
     @Test
     void plainJavaAndAnAppThatOptsOutAreNotKeptAlive() {
-        await().until(() -> !keepsJvmAlive());
+        eventually().until(() -> !keepsJvmAlive());
         Map<String, String> policies =
                 Map.of("redtier.redis.address", REDIS.server().address(), "redtier.queues.mail.workers", "1");
         try (ConfigurableApplicationContext app = start("spring.main.keep-alive=false");
@@ -187,7 +187,7 @@ class LifecycleIT {
             assertThat(unused.getCacheNames()).containsExactly("a", "counts");
             unused.getCacheNames().forEach(name -> unused.getCache(name).clear());
 
-            await().until(() -> used.get("42") == null);
+            eventually().until(() -> used.get("42") == null);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -98,9 +99,9 @@ class LoadLimitIT {
     private static SpringApplicationBuilder app(int maxQueued) {
         return Applications.builder(REDIS.server(), Products.class, IgnoringErrors.class)
                 .properties(
-                        "redtier.caches.a.stampede-protection.lease=100s",
+                        "redtier.caches.a.stampede-protection.lease=10m",
                         "redtier.caches.a.load-limit.max-concurrent=1",
-                        "redtier.caches.a.load-limit.queue-timeout=100s",
+                        "redtier.caches.a.load-limit.queue-timeout=10m",
                         "redtier.caches.a.load-limit.max-queued=" + maxQueued);
     }
 
@@ -183,7 +184,7 @@ class LoadLimitIT {
                     .mapToObj(i -> products.reactive("k" + i, query))
                     .toList();
             var results = Flux.merge(calls).collectList().toFuture();
-            await().atMost(Duration.ofSeconds(60)).until(results::isDone);
+            eventually().until(results::isDone);
             assertThat(results.join()).hasSize(10).containsOnly("1/1");
         }
     }

@@ -2,8 +2,8 @@ package io.redtier.spring;
 
 import static io.redtier.spring.ProviderApp.CAFFEINE;
 import static io.redtier.spring.ProviderApp.JCACHE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -162,7 +161,7 @@ class OtherCachesIT {
                     PolicyDocuments.write(Documents.cacheDocument(REDIS.server().address(), "\"ttl\": \"1h\"")));
             Files.move(next, policies.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
 
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(app.warnings())
+            eventually().untilAsserted(() -> assertThat(app.warnings())
                     .contains("the policy of cache \"products\" has no effect", "RedtierCacheManager"));
         }
     }

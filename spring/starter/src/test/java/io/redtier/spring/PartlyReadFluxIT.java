@@ -1,10 +1,9 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,8 +68,7 @@ class PartlyReadFluxIT {
         rows.tryEmitNext("chair").orThrow();
         rows.tryEmitComplete().orThrow();
 
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> readAll("whole", Flux.just("private")).equals(List.of("lamp", "chair")));
+        eventually().until(() -> readAll("whole", Flux.just("private")).equals(List.of("lamp", "chair")));
     }
 
     @Test

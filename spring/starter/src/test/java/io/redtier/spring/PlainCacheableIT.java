@@ -1,15 +1,14 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -149,7 +148,7 @@ class PlainCacheableIT {
 
     /** Waits until each caller runs a held query or waits in the cache. */
     private void awaitCallers(int callers, ConfigurableApplicationContext... instances) {
-        await().atMost(Duration.ofSeconds(50))
+        eventually()
                 .until(() -> queries.get() > 0
                         && callers
                                 == queries.get()

@@ -1,12 +1,11 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -88,7 +87,7 @@ class PlainCacheablePoliciesIT {
     /** Makes the values of the cache {@code stale} older than {@code freshFor}. */
     private static void age() {
         long start = System.currentTimeMillis();
-        await().until(() -> System.currentTimeMillis() > start + 5);
+        eventually().until(() -> System.currentTimeMillis() > start + 5);
     }
 
     @Test
@@ -151,7 +150,7 @@ class PlainCacheablePoliciesIT {
         try (Jedis redis = REDIS.server().connect()) {
             AtomicLong previous = new AtomicLong(Long.MAX_VALUE);
             prices.plain("slow", () -> {
-                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                eventually().until(() -> {
                     long left = redis.pttl("app:a:{slow}:lease");
                     return left > previous.getAndSet(left);
                 });

@@ -1,14 +1,13 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -91,8 +90,7 @@ class ProbesAndStatusesIT {
 
             for (String login : List.of("200", "200", "later/200", "later/200", "401", "later/403")) {
                 // A refund may arrive after its response.
-                await().atMost(Duration.ofSeconds(30))
-                        .until(() -> login.endsWith(String.valueOf(get("/login/" + login))));
+                eventually().until(() -> login.endsWith(String.valueOf(get("/login/" + login))));
             }
             assertThat(get("/login/200")).isEqualTo(429);
         }

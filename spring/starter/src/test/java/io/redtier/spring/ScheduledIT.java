@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.testing.OneRedis;
@@ -89,11 +89,11 @@ class ScheduledIT {
             List<String> methods = List.of("cron", "rate", "delay", "reactive");
             for (String method : methods) {
                 fire(first, "Jobs", method);
-                await().atMost(Duration.ofSeconds(30)).until(() -> RUNS.contains(method));
+                eventually().until(() -> RUNS.contains(method));
                 fire(second, "Jobs", method);
             }
-            await().during(Duration.ofMillis(500))
-                    .untilAsserted(() -> assertThat(RUNS).containsExactlyElementsOf(methods));
+            eventually().during(Duration.ofMillis(500)).untilAsserted(() -> assertThat(RUNS)
+                    .containsExactlyElementsOf(methods));
 
             RUNS.clear();
             fire(first, "Jobs", "rate");

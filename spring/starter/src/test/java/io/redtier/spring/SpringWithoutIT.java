@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -11,7 +11,6 @@ import io.redtier.spring.SpringCacheIT.Catalog;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.SpringBootConfiguration;
@@ -63,7 +62,7 @@ class SpringWithoutIT {
                     .web(WebApplicationType.NONE)
                     .properties("redtier.redis.address=" + redis.address(), "redtier.caches.products.ttl=1m")
                     .run()) {
-                await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(SpringCacheIT.health(alone))
+                eventually().untilAsserted(() -> assertThat(SpringCacheIT.health(alone))
                         .startsWith("UNKNOWN")
                         .contains("unusableNodes=[", redis.address() + " Unreachable]"));
             }

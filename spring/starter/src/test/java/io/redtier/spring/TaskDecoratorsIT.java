@@ -1,8 +1,8 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import java.util.List;
@@ -70,7 +70,8 @@ class TaskDecoratorsIT {
     }
 
     private void callTwice(Class<?>... beans) {
-        app = Applications.start(Applications.builder(REDIS.server(), beans));
+        app = Applications.start(Applications.builder(REDIS.server(), beans)
+                .properties("redtier.caches.a.stampede-protection.lease=10m"));
         Prices prices = app.getBean(Prices.class);
         for (int round = 0; round < 2; round++) {
             // The pause keeps each call from completing before its caller has left the event loop.
@@ -81,7 +82,7 @@ class TaskDecoratorsIT {
                     .map(CompletableFuture::join)
                     .containsExactly("1", "2");
         }
-        await().untilAsserted(() -> assertThat(app.getBean(Counting.class).runs)
+        eventually().untilAsserted(() -> assertThat(app.getBean(Counting.class).runs)
                 .map(AtomicInteger::get)
                 .containsOnly(1));
     }
@@ -95,6 +96,6 @@ class TaskDecoratorsIT {
     @Test
     void aMethodWhoseDecoratorFailedStoresNothing() {
         callTwice(Prices.class, Counting.class, Failing.class);
-        await().untilAsserted(() -> assertThat(redis.keys("*:a:{*")).isEmpty());
+        eventually().untilAsserted(() -> assertThat(redis.keys("*:a:{*")).isEmpty());
     }
 }

@@ -1,9 +1,9 @@
 package io.redtier.spring;
 
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
@@ -31,7 +31,6 @@ import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.testing.OneRedis;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +42,6 @@ import org.springframework.context.annotation.Bean;
 
 /** The library in an application with Micrometer Tracing. */
 class TracingIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -119,7 +117,7 @@ class TracingIT {
                 return traceId();
             });
             try (Workers workers = mail.work(job -> {})) {
-                await().atMost(PATIENCE).until(() -> telemetry.exported.getFinishedSpanItems().stream()
+                eventually().until(() -> telemetry.exported.getFinishedSpanItems().stream()
                         .anyMatch(span -> span.getName().equals("process mail")));
             }
 
@@ -155,7 +153,7 @@ class TracingIT {
                             .toCompletableFuture());
                 });
             }
-            await().atMost(PATIENCE).until(() -> own.stream().allMatch(CompletableFuture::isDone));
+            eventually().until(() -> own.stream().allMatch(CompletableFuture::isDone));
             assertThat(own).allMatch(CompletableFuture::join);
         }
     }

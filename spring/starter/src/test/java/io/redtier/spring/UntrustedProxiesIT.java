@@ -1,7 +1,7 @@
 package io.redtier.spring;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.InstanceReport;
@@ -12,7 +12,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -56,7 +55,7 @@ class UntrustedProxiesIT {
             }
 
             PolicyDocument document = app.getBean(Redtier.class).document().orElseThrow();
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            eventually().untilAsserted(() -> {
                 // An announcement makes the instance report immediately.
                 redis.publish(KeySchema.policyChannel(document.workload()), "2");
                 assertThat(redis.hvals(KeySchema.reportsKey(document.workload())).stream()

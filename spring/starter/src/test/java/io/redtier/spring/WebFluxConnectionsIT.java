@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.HttpContract;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,7 +25,6 @@ import reactor.core.publisher.Mono;
 
 @Slow
 class WebFluxConnectionsIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private static HttpContract contract;
     private static ConfigurableApplicationContext app;
@@ -64,7 +64,7 @@ class WebFluxConnectionsIT {
     void keepsReadingAfterAQueuedRequestIsAnsweredImmediately() throws IOException {
         int port = app.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            socket.setSoTimeout((int) Waits.LIMIT.toMillis());
             BufferedReader responses = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             for (int round = 0; round < 3; round++) {
                 socket.getOutputStream().write((request("/later") + request("/now")).getBytes(US_ASCII));
@@ -82,7 +82,7 @@ class WebFluxConnectionsIT {
     void servesAMockRequestThatHasNoConnection() {
         WebTestClient client = WebTestClient.bindToApplicationContext(app)
                 .configureClient()
-                .responseTimeout(TIMEOUT)
+                .responseTimeout(Waits.LIMIT)
                 .build();
 
         assertThat(status(client, "/now")).isEqualTo(200);

@@ -1,7 +1,7 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.cache.CacheInvalidate;
 import io.quarkus.cache.CacheKey;
@@ -19,7 +19,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
@@ -69,7 +68,7 @@ class ArrivingPolicyIT {
         long generation = redtier.generation() + 1;
         Path next = Files.write(policies.resolve("next"), PolicyDocuments.write(document.withGeneration(generation)));
         Files.move(next, policies.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
-        await().atMost(Duration.ofSeconds(60)).until(() -> redtier.generation() == generation);
+        eventually().until(redtier::generation, current -> current == generation);
         Instances.awaitConnected(redtier);
     }
 

@@ -2,7 +2,6 @@ package io.redtier.quarkus.deployment;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
@@ -10,6 +9,7 @@ import io.quarkus.cache.CacheResult;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.Slow;
 import io.smallrye.common.vertx.ContextLocals;
 import io.smallrye.mutiny.Uni;
@@ -21,7 +21,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -143,8 +142,7 @@ class CachedValuesIT {
 
     @BeforeEach
     void connected() {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> !redtier.health().clusters().containsValue(false));
+        Instances.awaitConnected(redtier);
     }
 
     @Test

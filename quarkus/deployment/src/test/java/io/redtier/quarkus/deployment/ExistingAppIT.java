@@ -1,9 +1,9 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.arc.Arc;
 import io.quarkus.builder.Version;
@@ -18,9 +18,9 @@ import io.redtier.runtime.Queue;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.testredis.Waits;
 import jakarta.enterprise.context.control.ActivateRequestContext;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The extension in an application that has Caffeine caches, a thread context, a JSON mapper and a REST client. */
 class ExistingAppIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension
     static final QuarkusUnitTest APP = RealRedis.attachTo(new QuarkusUnitTest())
@@ -115,9 +114,9 @@ class ExistingAppIT {
 
     @Test
     void aCaffeineCacheKeepsCachingAndPassesNoTtlToANestedRead() {
-        catalog.local(4, -1, () -> prices.get(4, key -> "old").await().atMost(TIMEOUT));
+        catalog.local(4, -1, () -> prices.get(4, key -> "old").await().atMost(Waits.LIMIT));
         assertThat(catalog.local(4, -1, () -> "new")).isEqualTo("old");
-        assertThat(prices.get(4, key -> "new").await().atMost(TIMEOUT)).isEqualTo("old");
+        assertThat(prices.get(4, key -> "new").await().atMost(Waits.LIMIT)).isEqualTo("old");
     }
 
     @Test
@@ -152,7 +151,7 @@ class ExistingAppIT {
     @ActivateRequestContext
     void theRefreshOfAUniMethodGetsOnlyTheTenant() {
         assertContexts(
-                () -> catalog.refreshed("uni", ExistingApp::context).await().atMost(TIMEOUT));
+                () -> catalog.refreshed("uni", ExistingApp::context).await().atMost(Waits.LIMIT));
     }
 
     @Test
@@ -178,9 +177,7 @@ class ExistingAppIT {
     /** Waits for a value that was loaded without the request scope, which the load after a miss has. */
     private static void awaitRefresh(Supplier<String> read, String expected) {
         assertThat(read.get()).startsWith(expected + " request");
-        assertThat(await().pollInSameThread()
-                        .atMost(TIMEOUT)
-                        .until(read::get, value -> !value.startsWith(expected + " request")))
+        assertThat(eventually().pollInSameThread().until(read::get, value -> !value.startsWith(expected + " request")))
                 .isEqualTo(expected);
     }
 
@@ -194,7 +191,7 @@ class ExistingAppIT {
             ExistingApp.TENANT.set(job.payload());
             Arc.container().requestContext().activate();
         });
-        await().atMost(TIMEOUT).until(() -> found.size() == 4);
+        eventually().until(found::size, size -> size == 4);
         assertThat(found).containsOnly("null");
     }
 
@@ -212,7 +209,7 @@ class ExistingAppIT {
         CompletableFuture<Long> received = new CompletableFuture<>();
         payments.work(job -> received.complete(job.payload().getCents()));
         payments.add(Money.of(42));
-        assertThat(received).succeedsWithin(TIMEOUT).isEqualTo(42L);
+        assertThat(received).succeedsWithin(Waits.LIMIT).isEqualTo(42L);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.cache.CacheResult;
 import io.quarkus.scheduler.FailedExecution;
@@ -16,6 +16,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.runtime.lock.LeaseLock;
 import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.lock.Tick;
+import io.redtier.runtime.testing.Instances;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -100,8 +101,7 @@ class ScheduledIT {
 
     @Test
     void ticksOfAnotherInstanceAreSkippedWithoutAnError() {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> !redtier.health().clusters().containsValue(false));
+        Instances.awaitConnected(redtier);
         ScheduledRuns other = new ScheduledRuns(name -> (LeaseLock) redtier.lock(name));
         String prefix = Jobs.class.getName() + ".";
         other.begin("jobs", "-", Tick.ofFixedRate(prefix + "taken", Duration.ofHours(1)))
@@ -115,7 +115,7 @@ class ScheduledIT {
         }
 
         Jobs.started = true;
-        await().atMost(Duration.ofSeconds(60))
+        eventually()
                 .until(() -> Jobs.ENDED.stream().filter("cron"::equals).count() > Jobs.SECONDS.size() + 1
                         && !Jobs.SECONDS.isEmpty()
                         && Jobs.ENDED.containsAll(List.of("taken", "free")));
@@ -129,8 +129,7 @@ class ScheduledIT {
 
     @Test
     void aCachedResultHasItsOwnTtl() {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> !redtier.health().clusters().containsValue(false));
+        Instances.awaitConnected(redtier);
         jobs.token("shop");
         assertThat(redtier.cache("tokens", Object.class).explain("shop").ttl())
                 .isBetween(Duration.ofMinutes(4), Duration.ofMinutes(5));

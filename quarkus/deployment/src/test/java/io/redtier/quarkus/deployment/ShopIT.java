@@ -1,10 +1,10 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.notNullValue;
@@ -21,6 +21,7 @@ import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
+import io.redtier.testredis.Waits;
 import io.restassured.RestAssured;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
@@ -28,7 +29,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,8 +57,7 @@ class ShopIT {
 
     @BeforeEach
     void connected() {
-        await("Redis is connected to")
-                .atMost(Duration.ofSeconds(60))
+        eventually("Redis is connected to")
                 .until(() -> redtier.health().policyLoaded()
                         && !redtier.health().clusters().containsValue(false));
     }
@@ -120,7 +119,7 @@ class ShopIT {
         CompletableFuture<String> renamed = new CompletableFuture<>();
         shop.renameWhen(renamed).toCompletableFuture().cancel(false);
         renamed.complete("slow");
-        await().until(() -> !shop.search("slow").equals(found));
+        eventually().until(() -> !shop.search("slow").equals(found));
     }
 
     @Test
@@ -140,9 +139,9 @@ class ShopIT {
 
     @Test
     void resultsThatComeLaterAreCachedToo() {
-        Part first = shop.price("a", 1).await().atMost(Duration.ofSeconds(10));
-        assertThat(shop.price("a", 1).await().atMost(Duration.ofSeconds(10))).isEqualTo(first);
-        assertThat(shop.price("a", 2).await().atMost(Duration.ofSeconds(10))).isNotEqualTo(first);
+        Part first = shop.price("a", 1).await().atMost(Waits.LIMIT);
+        assertThat(shop.price("a", 1).await().atMost(Waits.LIMIT)).isEqualTo(first);
+        assertThat(shop.price("a", 2).await().atMost(Waits.LIMIT)).isNotEqualTo(first);
         String answer = given().get("/price").asString();
         assertThat(answer).startsWith("price ");
         assertThat(given().get("/price").asString()).isEqualTo(answer);
@@ -260,7 +259,7 @@ class ShopIT {
             assertThat(response.lines().anyMatch("data:first"::equals)).isTrue();
             assertThat(running.availablePermits("all")).isZero();
         }
-        await().atMost(Duration.ofSeconds(60)).until(() -> running.availablePermits("all") == 1);
+        eventually().until(() -> running.availablePermits("all"), value -> value == 1);
     }
 
     @Test
@@ -268,7 +267,7 @@ class ShopIT {
         var response = given().get("/chat");
         assertThat(response.asString()).isEqualTo("free 0");
         assertThat(response.header("X-Cost")).isNull();
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        eventually().untilAsserted(() -> {
             assertThat(redtier.semaphore("running").availablePermits("all")).isEqualTo(1);
             assertThat(redtier.limiter().explain("tokens", "all").now().remaining())
                     .isEqualTo(60);
@@ -291,8 +290,7 @@ class ShopIT {
     @Test
     void onlyFailedLoginsStayCounted() {
         for (int status : new int[] {200, 200, 401}) {
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> given().get("/login/" + status).statusCode() == status);
+            eventually().until(() -> given().get("/login/" + status).statusCode(), code -> code == status);
         }
         given().get("/login/200").then().statusCode(429);
     }

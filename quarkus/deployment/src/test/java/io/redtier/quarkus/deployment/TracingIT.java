@@ -2,7 +2,6 @@ package io.redtier.quarkus.deployment;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.opentelemetry.api.trace.Span;
 import io.quarkus.builder.Version;
@@ -10,6 +9,7 @@ import io.quarkus.cache.CacheResult;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.Slow;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +17,6 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -90,8 +89,7 @@ class TracingIT {
 
     @Test
     void loadersAndCallbacksRunInTheirRequestsTrace() {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> !redtier.health().clusters().containsValue(false));
+        Instances.awaitConnected(redtier);
 
         for (String kind : List.of("blocking", "reactive", "stage")) {
             IntStream.range(0, 10).forEach(i -> {

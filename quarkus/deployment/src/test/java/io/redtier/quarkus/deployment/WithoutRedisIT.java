@@ -1,9 +1,9 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
@@ -22,7 +22,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -82,10 +81,10 @@ class WithoutRedisIT {
         shop.unlimited();
         Path next = Files.writeString(policies.resolve("next"), policies());
         Files.move(next, policies.resolve("policies.json"));
-        await("the policies are in force").atMost(Duration.ofSeconds(30)).until(() -> redtier.generation() == 4);
+        eventually("the policies are in force").until(redtier::generation, current -> current == 4);
         goesOn();
         given().get("/q/health/ready").then().body("checks.find { it.name == 'redtier' }.data.'a/a'", equalTo(false));
-        await().atMost(Duration.ofSeconds(30))
+        eventually()
                 .untilAsserted(() -> assertThat(given().get("/q/health/ready").asString())
                         .containsPattern("\"unusableNodes\": ?\"a/a 127.0.0.1:[0-9]+ Unreachable\""));
     }
@@ -96,7 +95,7 @@ class WithoutRedisIT {
         try (HttpContract contract = new HttpContract()) {
             Path next = Files.write(policies.resolve("next"), PolicyDocuments.write(contract.policies()));
             Files.move(next, policies.resolve("policies.json"), StandardCopyOption.ATOMIC_MOVE);
-            await().atMost(Duration.ofSeconds(60)).until(() -> redtier.generation() == HttpContract.GENERATION);
+            eventually().until(redtier::generation, current -> current == HttpContract.GENERATION);
             Instances.awaitConnected(redtier);
 
             contract.verify(RestAssured.port, "unavailable");
@@ -113,7 +112,7 @@ class WithoutRedisIT {
                 Files.writeString(policies.resolve("next"), bounded),
                 policies.resolve("policies.json"),
                 StandardCopyOption.ATOMIC_MOVE);
-        await().atMost(Duration.ofSeconds(60)).until(() -> redtier.generation() == 20);
+        eventually().until(redtier::generation, current -> current == 20);
 
         redtier.cache("prices", Object.class).get("slow", key -> given().get("/price")
                 .then()

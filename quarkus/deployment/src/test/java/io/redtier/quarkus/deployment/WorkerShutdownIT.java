@@ -1,7 +1,7 @@
 package io.redtier.quarkus.deployment;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.Queue;
@@ -10,7 +10,6 @@ import io.redtier.runtime.testing.Instances;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -72,6 +71,6 @@ class WorkerShutdownIT {
         Queue<String> mail = redtier.queue("mail", String.class);
         mail.work(job -> database.write());
         mail.add("hello");
-        await().atMost(Duration.ofMinutes(1)).until(database::isWriting);
+        eventually().until(database::isWriting);
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.spring.test;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.document.PolicyDocument;
@@ -118,8 +118,8 @@ class WebSlicesTest {
 
         @Test
         void customizersApply() {
-            await().untilAsserted(() ->
-                    assertThat(context.getBean(Shop.class).documents).hasSize(1));
+            eventually().untilAsserted(() -> assertThat(context.getBean(Shop.class).documents)
+                    .hasSize(1));
         }
 
         @Test

@@ -1,13 +1,12 @@
 package io.redtier.quarkus.deployment.devservices;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +57,6 @@ class DevRedisIT {
     }
 
     private static void awaitGeneration(Redtier redtier, long generation) {
-        await("document " + generation + " is in force")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> redtier.generation() == generation);
+        eventually("document " + generation + " is in force").until(() -> redtier.generation() == generation);
     }
 }
