@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -62,16 +62,14 @@ class AclUsersIT {
 
             String killed = shop.status().getCurrentPrimary();
             shop.kill(killed);
-            await("another pod is the primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("another pod is the primary")
                     .until(() -> shop.status().getCurrentPrimary(), pod -> pod != null && !pod.equals(killed));
             shop.awaitHealthy();
             assertOnEveryNode(shop, "first");
 
             shop.apply(SENTINEL.replace("replicas: 1", "replicas: 2") + REPORTS);
-            await("there is another node")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods(Labels.REDIS).size() == 3);
+            eventually("there is another node")
+                    .until(() -> shop.pods(Labels.REDIS).size(), count -> count == 3);
             shop.awaitHealthy();
             assertOnEveryNode(shop, "first");
 
@@ -82,8 +80,7 @@ class AclUsersIT {
                 assertOnEveryNode(shop, "second");
                 assertThat(person.ping()).isEqualTo("PONG"); // who is logged in stays it
             }
-            await("the new password lets its owner in")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the new password lets its owner in")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(() -> shop.administratorPassword().equals("of everything, renewed")
                             && "OK".equals(shop.connect("shop").set("after", "all")));
@@ -122,8 +119,7 @@ class AclUsersIT {
             assertOnEveryNode(shop, "first");
 
             shop.kill("shop-0"); // a line that Redis refuses would keep it from starting
-            await("the node was restarted")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the node was restarted")
                     .until(() -> shop.pods(Labels.REDIS)
                                     .get(0)
                                     .getStatus()
@@ -135,8 +131,7 @@ class AclUsersIT {
             assertOnEveryNode(shop, "first");
 
             shop.apply(standalone.substring(0, standalone.indexOf("  users:")));
-            await("a user that is not in the spec any more is gone")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("a user that is not in the spec any more is gone")
                     .untilAsserted(() -> assertThatThrownBy(() -> as(node(shop), "first"))
                             .isInstanceOf(JedisAccessControlException.class));
         }
@@ -162,10 +157,8 @@ class AclUsersIT {
 
             String uid = shop.pods(Labels.REDIS).get(5).getMetadata().getUid();
             shop.client().resource(shop.pods(Labels.REDIS).get(5)).delete();
-            await("another pod is in its place")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods(Labels.REDIS).stream()
-                            .noneMatch(pod -> uid.equals(pod.getMetadata().getUid())));
+            eventually("another pod is in its place").until(() -> shop.pods(Labels.REDIS).stream()
+                    .noneMatch(pod -> uid.equals(pod.getMetadata().getUid())));
             shop.awaitHealthy();
             assertOnEveryNode(shop, "first");
         }
@@ -173,8 +166,7 @@ class AclUsersIT {
 
     /** The status may name previous addresses for a while, and a node may just have been told. */
     private static void assertOnEveryNode(ClusterUnderTest shop, String password) {
-        await("reports may log in to every node of " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("reports may log in to every node of " + shop.namespace())
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(() -> assertThat(shop.status().getNodes())
                         .hasSameSizeAs(shop.pods(Labels.REDIS))

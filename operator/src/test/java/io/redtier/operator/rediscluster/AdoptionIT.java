@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -78,9 +78,8 @@ class AdoptionIT {
             shop.awaitHealthy();
             shop.kill(primary);
 
-            await("the Service selects the other pod")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> Labels.PRIMARY.equals(shop.role(primary.equals("shop-0") ? "shop-1" : "shop-0")));
+            eventually("the Service selects the other pod")
+                    .until(() -> shop.role(primary.equals("shop-0") ? "shop-1" : "shop-0"), Labels.PRIMARY::equals);
             shop.awaitHealthy();
             shop.awaitData(20);
             shop.write(30, 1);
@@ -94,7 +93,7 @@ class AdoptionIT {
                 .inNamespace(shop.namespace())
                 .withName("shop");
         cluster.withPropagationPolicy(propagation).delete();
-        await("the RedisCluster is gone").atMost(ClusterUnderTest.PATIENCE).until(() -> cluster.get() == null);
+        eventually("the RedisCluster is gone").until(() -> cluster.get() == null);
     }
 
     static List<String> podUids(ClusterUnderTest shop) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -15,7 +15,6 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.testredis.Slow;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -52,12 +51,9 @@ class AutoRecoveryIT {
             String primary = shop.status().getCurrentPrimary();
 
             whileFrozen(shop, List.of("shop-sentinel-1", "shop-sentinel-2", primary), () -> {
-                await("the status mentions the field")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> shop.condition("Degraded")
-                                .orElseThrow()
-                                .getMessage()
-                                .contains("spec.autoRecovery"));
+                eventually("the status mentions the field").untilAsserted(() -> assertThat(
+                                shop.condition("Degraded").orElseThrow().getMessage())
+                        .contains("spec.autoRecovery"));
                 assertThat(shop.status().getLastRecovery()).isNull();
 
                 shop.apply(spec + RECOVERY);
@@ -88,8 +84,7 @@ class AutoRecoveryIT {
             String primary = shop.status().getCurrentPrimary();
 
             whileFrozen(shop, List.of("shop-sentinel-1", "shop-sentinel-2", primary), () -> {
-                String id = await("an approval is offered")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                String id = eventually("an approval is offered")
                         .until(() -> shop.status().getPendingApprovals(), Objects::nonNull)
                         .get(0)
                         .getId();
@@ -97,11 +92,10 @@ class AutoRecoveryIT {
                 shop.annotate(ClusterSpec.APPROVE, id);
 
                 shop.awaitCondition("Ready", "True", "Serving");
-                await().atMost(Duration.ofSeconds(30))
-                        .untilAsserted(() -> assertThat(shop.status().getLastRecovery())
-                                .isNotNull()
-                                .returns(id, RecoveryStatus::getId)
-                                .doesNotReturn(null, RecoveryStatus::getCompletionTime));
+                eventually().untilAsserted(() -> assertThat(shop.status().getLastRecovery())
+                        .isNotNull()
+                        .returns(id, RecoveryStatus::getId)
+                        .doesNotReturn(null, RecoveryStatus::getCompletionTime));
                 assertThat(shop.events()).doesNotContain("RecoveryApproved");
             });
         }
@@ -136,8 +130,7 @@ class AutoRecoveryIT {
         shop.awaitEvents("RecoveryApproved");
         assertThat(shop.warnings()).anyMatch(warning -> warning.startsWith("RecoveryApproved"));
         shop.awaitCondition("Ready", "True", "Serving");
-        return await("the recovery is complete")
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("the recovery is complete")
                 .until(() -> shop.status().getLastRecovery(), last -> last != null && last.getCompletionTime() != null);
     }
 

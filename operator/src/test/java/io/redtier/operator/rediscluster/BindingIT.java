@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -65,10 +65,9 @@ class BindingIT {
             shop.awaitHealthy();
             Map<String, String> before = shop.binding();
             shop.apply(SPEC);
-            await("an earlier operator has led")
+            eventually("an earlier operator has led")
                     // The one that leads writes the status at the same time.
                     .ignoreExceptionsInstanceOf(KubernetesClientException.class)
-                    .atMost(ClusterUnderTest.PATIENCE)
                     .untilAsserted(() -> forget(shop, "BindingRestricted"));
 
             shop.awaitCondition("BindingRestricted", "False", "BindingUnrestricted");
@@ -96,10 +95,9 @@ class BindingIT {
             assertThat(shop.condition("UsersApplied").get().getMessage())
                     .contains("kubectl label secret reports -n consent redtier.io/use=allowed");
 
-            await("an operator that never asked has led")
+            eventually("an operator that never asked has led")
                     // The one that leads writes the status at the same time.
                     .ignoreExceptionsInstanceOf(KubernetesClientException.class)
-                    .atMost(ClusterUnderTest.PATIENCE)
                     .untilAsserted(() -> {
                         if (shop.status().getUnlabelledPasswords() == null) {
                             forget(shop, "PasswordSecretsAllowed");
@@ -157,8 +155,7 @@ class BindingIT {
                 .user(binding.get("username"))
                 .password(binding.get("password"))
                 .build();
-        return await("the Service accepts the user " + binding.get("username"))
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("the Service accepts the user " + binding.get("username"))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> new Jedis(service, credentials), jedis -> "PONG".equals(jedis.ping()));
     }

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
@@ -22,6 +23,7 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.tls.NodeSocketFactory;
+import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -29,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -38,10 +41,10 @@ import redis.clients.jedis.exceptions.JedisException;
 /** One RedisCluster in a namespace of its own, with what tests ask of it. It is deleted when this is closed. */
 public final class ClusterUnderTest implements AutoCloseable {
 
-    /** Far more than anything takes on a machine that does nothing else. */
-    public static final Duration PATIENCE = Duration.ofMinutes(3);
+    public static final Duration PATIENCE = Waits.LIMIT;
 
     private static final int REPLY_MILLIS = 20_000;
+    private static final Pattern QUERY_CALLS = Pattern.compile("cmdstat_(?:time|client\\|setname):calls=(\\d+)");
 
     private final EmbeddedCluster kubernetes;
     private final KubernetesClient client;
@@ -91,8 +94,8 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Waits until the current generation of the spec is applied and all nodes are healthy. */
     public void awaitApplied() {
-        await("the spec of " + namespace + " is applied")
-                .atMost(PATIENCE.multipliedBy(2))
+        eventually("the spec of " + namespace + " is applied")
+                .atMost(LIMIT.multipliedBy(2))
                 .untilAsserted(() -> {
                     RedisCluster cluster = clusters.get("shop");
                     assertThat(Conditions.find(cluster.getStatus().getConditions(), "ConfigurationApplied"))
@@ -138,8 +141,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public void awaitCondition(String type, String status, String reason) {
-        await(type + " becomes " + status + " " + reason + " in " + namespace)
-                .atMost(PATIENCE)
+        eventually(type + " becomes " + status + " " + reason + " in " + namespace)
                 .untilAsserted(() -> assertThat(condition(type))
                         .get()
                         .extracting(Condition::getStatus, Condition::getReason)
@@ -148,12 +150,12 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Waits until everything is there: not only ready, but complete. */
     public void awaitHealthy() {
-        awaitHealthy(PATIENCE);
+        awaitHealthy(LIMIT);
     }
 
     /** The same for {@code patience}, which is longer where an operator has to be started first. */
     public void awaitHealthy(Duration patience) {
-        await("all nodes of " + namespace + " have their place")
+        eventually("all nodes of " + namespace + " have their place")
                 .atMost(patience)
                 .untilAsserted(() -> assertThat(status().getPhase())
                         .as("%s", status().getConditions())
@@ -162,8 +164,8 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Waits until there is an Event of each of these reasons. */
     public void awaitEvents(String... reasons) {
-        await("the Events of " + namespace).atMost(PATIENCE).untilAsserted(() -> assertThat(events())
-                .contains(reasons));
+        eventually("the Events of " + namespace)
+                .untilAsserted(() -> assertThat(events()).contains(reasons));
     }
 
     List<String> events() {
@@ -196,23 +198,32 @@ public final class ClusterUnderTest implements AutoCloseable {
      * to be there.
      */
     void awaitSelected(int replicas) {
-        await("the selector of " + namespace + " finds its replicas")
-                .atMost(PATIENCE)
-                .untilAsserted(() -> {
-                    RedisClusterStatus status = status();
-                    assertThat(status.getReplicas()).isEqualTo(replicas);
-                    assertThat(client.pods()
-                                    .inNamespace(namespace)
-                                    .withLabelSelector(status.getSelector())
-                                    .list()
-                                    .getItems())
-                            .as(status.getSelector())
-                            .hasSize(replicas);
-                });
+        eventually("the selector of " + namespace + " finds its replicas").untilAsserted(() -> {
+            RedisClusterStatus status = status();
+            assertThat(status.getReplicas()).isEqualTo(replicas);
+            assertThat(client.pods()
+                            .inNamespace(namespace)
+                            .withLabelSelector(status.getSelector())
+                            .list()
+                            .getItems())
+                    .as(status.getSelector())
+                    .hasSize(replicas);
+        });
     }
 
     public String role(String pod) {
         return pods.get(pod).getMetadata().getLabels().get(Labels.ROLE);
+    }
+
+    /** Counts the operator's queries to a pod's Redis. Each has a TIME in Cluster mode, and a CLIENT SETNAME in other modes. */
+    public long operatorQueries(String pod) {
+        try (Jedis jedis = open(pods.get(pod).getStatus().getPodIP())) {
+            return QUERY_CALLS
+                    .matcher(jedis.info("commandstats"))
+                    .results()
+                    .mapToLong(calls -> Long.parseLong(calls.group(1)))
+                    .sum();
+        }
     }
 
     /** kill -9 of the pod's Redis. */
@@ -223,8 +234,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     /** Through the Service, as an app would; waits until the Service leads somewhere, which follows readiness. */
     public Jedis connect(String service) {
         String address = address(service);
-        return await("the Service " + service + " of " + namespace + " leads to a Redis")
-                .atMost(PATIENCE)
+        return eventually("the Service " + service + " of " + namespace + " leads to a Redis")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> open(address), jedis -> "PONG".equals(jedis.ping()));
     }
@@ -292,8 +302,7 @@ public final class ClusterUnderTest implements AutoCloseable {
 
     /** Waits until every node has every one of those keys. The status may name previous addresses for a while. */
     public void awaitData(int count) {
-        await("every node of " + namespace + " has all " + count + " keys")
-                .atMost(PATIENCE)
+        eventually("every node of " + namespace + " has all " + count + " keys")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(
                         () -> assertThat(status().getNodes()).isNotEmpty().allSatisfy(node -> {
@@ -309,7 +318,6 @@ public final class ClusterUnderTest implements AutoCloseable {
     @Override
     public void close() {
         resource().delete();
-        await("the pods of " + namespace + " are gone").atMost(PATIENCE).until(() -> pods.list()
-                .isEmpty());
+        eventually("the pods of " + namespace + " are gone").until(pods::list, List::isEmpty);
     }
 }

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -89,7 +89,7 @@ class CommonMetadataIT {
 
     private static void awaitMetadata(ClusterUnderTest shop, String team, String owner) {
         for (Class<? extends HasMetadata> kind : KINDS) {
-            await(kind.getSimpleName()).atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> {
+            eventually(kind.getSimpleName()).untilAsserted(() -> {
                 List<? extends HasMetadata> objects = shop.client()
                         .resources(kind)
                         .inNamespace(shop.namespace())

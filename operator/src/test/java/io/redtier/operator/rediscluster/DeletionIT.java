@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,8 +54,8 @@ class DeletionIT {
 
         delete(shop);
 
-        await("the RedisCluster, everything of it and its volumes are gone")
-                .atMost(GRACE.plus(ClusterUnderTest.PATIENCE))
+        eventually("the RedisCluster, everything of it and its volumes are gone")
+                .atMost(GRACE.plus(LIMIT))
                 .untilAsserted(() -> assertThat(Stream.concat(left(shop), claims(shop).stream()))
                         .extracting(object ->
                                 object.getKind() + " " + object.getMetadata().getName())
@@ -76,15 +78,15 @@ class DeletionIT {
         shop.apply(spec + "paused: true\n");
         shop.awaitCondition("Progressing", "False", "Paused");
         kubernetes.processes(shop.namespace(), primary).forEach(ProcessHandle::destroyForcibly);
-        await("the primary has come back and waits for its replica to be promoted")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the primary has come back and waits for its replica to be promoted")
                 .ignoreExceptionsInstanceOf(KubernetesClientException.class) // there may be no log yet
-                .until(() -> shop.client()
-                        .pods()
-                        .inNamespace(shop.namespace())
-                        .withName(primary)
-                        .getLog()
-                        .contains("waiting for them to promote a replica"));
+                .until(
+                        () -> shop.client()
+                                .pods()
+                                .inNamespace(shop.namespace())
+                                .withName(primary)
+                                .getLog(),
+                        log -> log.contains("waiting for them to promote a replica"));
 
         delete(shop);
 

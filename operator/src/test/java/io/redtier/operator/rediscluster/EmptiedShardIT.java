@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -61,7 +61,7 @@ class EmptiedShardIT {
 
             deleteTogether(shop, shard);
 
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.warnings())
+            eventually().untilAsserted(() -> assertThat(shop.warnings())
                     .anySatisfy(warning -> assertThat(warning).contains("WritesDiscarded", finding, "held 10 keys")));
             assertThat(losses(shop)).isPositive();
         }
@@ -76,7 +76,7 @@ class EmptiedShardIT {
         setUnschedulable(true);
         try {
             deleted.forEach(pod -> shop.client().resource(pod).delete());
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
+            eventually().untilAsserted(() -> assertThat(shop.pods(Labels.REDIS))
                     .map(pod -> pod.getMetadata().getUid())
                     .doesNotContainAnyElementsOf(deleted.stream()
                             .map(pod -> pod.getMetadata().getUid())

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,8 +82,7 @@ class ExporterIT {
             }
 
             shop.apply(SPEC);
-            await("the exporter is gone").atMost(ClusterUnderTest.PATIENCE).until(() -> shop.pods(Labels.EXPORTER)
-                    .isEmpty());
+            eventually("the exporter is gone").until(() -> shop.pods(Labels.EXPORTER), List::isEmpty);
             assertThat(shop.pods(Labels.REDIS))
                     .singleElement()
                     .extracting(pod -> pod.getMetadata().getUid())
@@ -102,10 +102,8 @@ class ExporterIT {
 
             shop.annotate("redtier.io/rotate-passwords", "now");
 
-            await("an exporter with the new password")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods(Labels.EXPORTER).stream()
-                            .anyMatch(pod -> !pod.getMetadata().getUid().equals(before)));
+            eventually("an exporter with the new password").until(() -> shop.pods(Labels.EXPORTER).stream()
+                    .anyMatch(pod -> !pod.getMetadata().getUid().equals(before)));
             figures(shop);
         }
     }
@@ -119,16 +117,14 @@ class ExporterIT {
             figures(shop);
 
             shop.apply(spec + "tls: {enabled: true}\n");
-            await("TLS").atMost(ClusterUnderTest.PATIENCE).until(() -> "true"
-                    .equals(shop.binding().get("tls")));
+            eventually("TLS").until(() -> shop.binding().get("tls"), "true"::equals);
             figures(shop);
         }
     }
 
     /** What Prometheus reads, once the exporter has reached Redis. */
     private static String figures(ClusterUnderTest shop) {
-        return await("an exporter reaches its Redis")
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("an exporter reaches its Redis")
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> read(shop), text -> value(text, "redis_up") == 1);
     }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -67,11 +67,9 @@ class ExternalAccessIT {
 
                 String killed = primary(shop);
                 shop.kill(killed);
-                await("another pod takes the place of " + killed)
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> Labels.REPLICA.equals(shop.role(killed)));
-                await("the client finds all keys again")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("another pod takes the place of " + killed)
+                        .until(() -> shop.role(killed), Labels.REPLICA::equals);
+                eventually("the client finds all keys again")
                         .ignoreExceptionsInstanceOf(JedisException.class)
                         .until(() ->
                                 IntStream.range(0, 100).allMatch(i -> ("value-" + i).equals(client.get("key-" + i))));
@@ -108,14 +106,13 @@ class ExternalAccessIT {
                             .sentinelClientConfig(config)
                             .clientConfig(config)
                             .build()) {
-                await("the replica has it").until(() -> "value".equals(reads.get("some")));
+                eventually("the replica has it").until(() -> reads.get("some"), "value"::equals);
                 assertThat(client.getCurrentMaster())
                         .isEqualTo(new HostAndPort(binding.get("host"), 7000 + ordinal(primary(shop))));
 
                 String killed = primary(shop);
                 shop.kill(killed);
-                await("the client follows to another pod")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the client follows to another pod")
                         .ignoreExceptionsInstanceOf(JedisException.class)
                         .until(() -> "OK".equals(client.set("some", "other"))
                                 && client.getCurrentMaster().getPort() != 7000 + ordinal(killed));

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -44,9 +44,7 @@ class FirstForkIT {
 
             shop.apply(SPEC.formatted(SENTINEL, 40, "256Mi") + MaintenanceIT.closed());
 
-            await("the replica exists")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods(Labels.REDIS).size() == 2);
+            eventually("the replica exists").until(() -> shop.pods(Labels.REDIS).size(), count -> count == 2);
             Pod resized = shop.client().resource(first).get();
             assertThat(resized.getMetadata().getUid())
                     .isEqualTo(first.getMetadata().getUid());
@@ -73,14 +71,14 @@ class FirstForkIT {
 
             shop.apply(SPEC.formatted(shards + 1, 75, "64Mi") + "config: {min-replicas-to-write: \"1\"}\n");
 
-            await("the replicas wait")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the replicas wait")
                     .failFast(
                             "replicas were added", () -> shop.pods(Labels.REDIS).size() > 3)
-                    .until(() -> shop.condition("ConfigurationApplied")
-                            .orElseThrow()
-                            .getReason()
-                            .equals("MemoryNeedsApproval"));
+                    .until(
+                            () -> shop.condition("ConfigurationApplied")
+                                    .orElseThrow()
+                                    .getReason(),
+                            "MemoryNeedsApproval"::equals);
             try (Jedis redis = shop.connectTo(shop.status().getNodes().get(0))) {
                 assertThat(redis.set("{b}1", "accepted")).isEqualTo("OK");
             }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -108,9 +108,7 @@ class FleetRolloutIT {
     private static void pause(ClusterUnderTest shop, String spec) {
         long before = shop.status().getObservedGeneration();
         shop.apply(spec + "paused: true\n");
-        await("the pause is observed")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> shop.status().getObservedGeneration() > before);
+        eventually("the pause is observed").until(() -> shop.status().getObservedGeneration(), now -> now > before);
     }
 
     private static String image(ClusterUnderTest shop) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -50,12 +50,10 @@ class GivenCertificateIT {
             assertThat(shop.condition("ConfigurationApplied").get().getMessage())
                     .contains("kubectl describe certificate shop-cert-manager -n cert-manager");
             CertManager issuer = new CertManager(shop.client(), "cert-manager");
-            await("it is issued, and again for the addresses of the pods")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("it is issued, and again for the addresses of the pods")
                     .until(() -> issuer.issue()
                             && "Ready".equals(String.valueOf(shop.status().getPhase())));
-            await("the addresses are in it")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the addresses are in it")
                     .until(() -> issuer.issue()
                             && shop.pods(Labels.REDIS).stream().allMatch(pod -> issuer.names()
                                     .contains(pod.getStatus().getPodIP())));
@@ -95,7 +93,7 @@ class GivenCertificateIT {
             assertThat(shop.binding().get("ca.crt")).contains(root.authority());
 
             shop.apply(spec + "tls: {}\n");
-            await("the Secret is deleted").atMost(ClusterUnderTest.PATIENCE).until(() -> issued.get() == null);
+            eventually("the Secret is deleted").until(() -> issued.get() == null);
             assertThat(client.genericKubernetesResources("cert-manager.io/v1", "Certificate")
                             .inNamespace("cleanup")
                             .list()
@@ -108,13 +106,12 @@ class GivenCertificateIT {
                     .inNamespace("cleanup")
                     .withName("shop")
                     .delete();
-            await("the Secret is collected").atMost(ClusterUnderTest.PATIENCE).until(() -> issued.get() == null);
+            eventually("the Secret is collected").until(() -> issued.get() == null);
         }
     }
 
     private static void awaitOwned(CertManager issuer, Resource<Secret> issued) {
-        await("the RedisCluster owns the issued Secret")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the RedisCluster owns the issued Secret")
                 .ignoreException(NullPointerException.class) // until the Certificate exists
                 .until(() -> issuer.issue()
                         && !issued.get().getMetadata().getOwnerReferences().isEmpty());

@@ -2,7 +2,6 @@ package io.redtier.operator.rediscluster;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.crds.ClusterKind;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
@@ -146,7 +146,7 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        await().atMost(ClusterUnderTest.PATIENCE)
+        Waits.eventually()
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .untilAsserted(assertion);

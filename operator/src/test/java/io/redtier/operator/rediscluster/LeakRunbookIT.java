@@ -1,8 +1,9 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -109,8 +110,8 @@ class LeakRunbookIT {
         run("Rotate the generated passwords", "");
         shop.awaitEvents("PasswordsRotated");
         assertOpen(leaked);
-        await("the overlap ends")
-                .atMost(Duration.ofMinutes(8))
+        eventually("the overlap ends")
+                .atMost(LIMIT.multipliedBy(3))
                 .pollInterval(Duration.ofSeconds(2))
                 .until(() -> entry("shop-users", "rotation").contains("connections-closed"));
         shop.awaitEvents("ConnectionsClosed");
@@ -134,10 +135,10 @@ class LeakRunbookIT {
     private void replacePassword(String user, String secret) throws IOException {
         List<Session> leaked = open(user, entry(secret, "password"));
         run("Replace one password", secret);
-        await("the password is replaced").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertRejected(leaked));
+        eventually("the password is replaced").untilAsserted(() -> assertRejected(leaked));
         assertOpen(leaked);
-        await("no pod reports an error")
-                .atMost(Duration.ofMinutes(4))
+        eventually("no pod reports an error")
+                .atMost(LIMIT.multipliedBy(2))
                 .untilAsserted(() -> run("Close a user's connections", user));
         assertClosed(leaked);
         assertOpen(open(user, entry(secret, "password")));
@@ -161,8 +162,7 @@ class LeakRunbookIT {
     }
 
     private String entry(String name, String key) {
-        return await(key + " of the Secret " + name)
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually(key + " of the Secret " + name)
                 .until(
                         () -> PasswordEntry.read(
                                 shop.client()
@@ -182,8 +182,7 @@ class LeakRunbookIT {
                     String ip = pod.getStatus().getPodIP();
                     Jedis connection = new Jedis(ip, port, 20_000);
                     opened.add(connection);
-                    await(user + " can authenticate")
-                            .atMost(ClusterUnderTest.PATIENCE)
+                    eventually(user + " can authenticate")
                             .ignoreException(JedisAccessControlException.class)
                             .until(() -> connection.auth(user, password).equals("OK"));
                     sessions.add(new Session(ip, port, user, password, connection));

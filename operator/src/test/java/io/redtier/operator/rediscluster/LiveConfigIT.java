@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -70,10 +70,8 @@ class LiveConfigIT {
             assertThat(directive(shop, "client-output-buffer-limit")).contains(" 33554432 0 0 ");
             awaitDirective(shop, "client-query-buffer-limit", String.valueOf(2 << 20));
             awaitDirective(shop, "min-replicas-to-write", "1");
-            await("the ConfigMap has the directives too")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(file(shop)).contains("timeout 200\n", "maxmemory-policy allkeys-lru\n"));
+            eventually("the ConfigMap has the directives too").untilAsserted(() -> assertThat(file(shop))
+                    .contains("timeout 200\n", "maxmemory-policy allkeys-lru\n"));
             shop.awaitEvents("ConfigurationSet");
 
             set(shop, "timeout", "7");
@@ -93,11 +91,9 @@ class LiveConfigIT {
             assertThat(file(shop)).contains("timeout 200\n");
 
             shop.apply(SENTINEL.formatted("32Mi", "allkeys-lru", "no-such-thing: \"1\""));
-            await("the other directive is named")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .untilAsserted(() -> assertThat(
-                                    shop.condition("ConfigurationApplied").get().getMessage())
-                            .contains("spec.config.no-such-thing", "Unknown option"));
+            eventually("the other directive is named").untilAsserted(() -> assertThat(
+                            shop.condition("ConfigurationApplied").get().getMessage())
+                    .contains("spec.config.no-such-thing", "Unknown option"));
 
             shop.apply(SENTINEL.formatted("32Mi", "allkeys-lru", ""));
             awaitDirective(shop, "timeout", "0");
@@ -136,7 +132,7 @@ class LiveConfigIT {
             }
             Jedis admin = clients.get(0);
             shop.apply(SENTINEL.formatted("64Mi", "noeviction", "maxclients: \"20\""));
-            await("the limit is lowered").atMost(ClusterUnderTest.PATIENCE).until(() -> admin.configGet("maxclients")
+            eventually("the limit is lowered").untilAsserted(() -> assertThat(admin.configGet("maxclients"))
                     .containsValue("20"));
 
             // A new leader has no connection either.
@@ -173,8 +169,7 @@ class LiveConfigIT {
             shop.apply(STANDALONE.formatted("timeout: \"100\""));
             awaitDirective(shop, "timeout", "100");
             // The node has the directive before the status is written.
-            await("the doubt is gone").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                            shop.condition("DoubtfulValues"))
+            eventually("the doubt is gone").untilAsserted(() -> assertThat(shop.condition("DoubtfulValues"))
                     .isEmpty());
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
         }
@@ -238,8 +233,7 @@ class LiveConfigIT {
     }
 
     private static void awaitDirective(ClusterUnderTest shop, String name, String value) {
-        await(name + " is " + value + " on all nodes of " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(name + " is " + value + " on all nodes of " + shop.namespace())
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(
                         () -> assertThat(shop.status().getNodes()).isNotEmpty().allSatisfy(node -> {

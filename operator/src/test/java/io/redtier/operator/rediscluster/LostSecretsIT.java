@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -138,8 +138,7 @@ class LostSecretsIT {
         shell.run("kubectl delete rdc shop --cascade=orphan -n " + shop.namespace());
         shell.run("kubectl delete secrets " + secrets + " -n " + shop.namespace());
         shop.apply(spec);
-        await("the RedisCluster has a status")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the RedisCluster has a status")
                 .until(() -> shop.condition("ConfigurationApplied").isPresent());
     }
 
@@ -160,8 +159,7 @@ class LostSecretsIT {
         JedisClientConfig config = binding.containsKey("tls")
                 ? client.by(new NodeSocketFactory(() -> binding.get("ca.crt"), () -> identity, binding.get("host")))
                 : client.withoutTls();
-        await("a Redis node replies " + reply)
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("a Redis node replies " + reply)
                 .until(() -> shop.pods(Labels.REDIS).stream().anyMatch(pod -> {
                     try (Jedis redis = new Jedis(new HostAndPort(pod.getStatus().getPodIP(), 6379), config)) {
                         return reply.equals(command.apply(redis));

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -56,14 +56,12 @@ class MaintenanceIT {
                             "redtier.io/maintain=");
             assertThat(shop.status().getPlan()).extracting(PlannedStep::getStep).contains("Restart the pods of shop");
             assertThat(shop.status().getPhase()).isEqualTo(Phase.Ready);
-            await("a directive that needs no restart is set")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> maxMemory(shop).equals(String.valueOf(32 << 20)));
+            eventually("a directive that needs no restart is set")
+                    .until(() -> maxMemory(shop), String.valueOf(32 << 20)::equals);
 
             Pod lost = shop.pods(Labels.REDIS).get(0);
             shop.client().resource(lost).delete();
-            await("a pod that is lost comes back as it was")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("a pod that is lost comes back as it was")
                     .until(() -> shop.pods(Labels.REDIS).stream().noneMatch(pod -> pod.getMetadata()
                                     .getUid()
                                     .equals(lost.getMetadata().getUid()))
@@ -72,8 +70,7 @@ class MaintenanceIT {
             assertThat(images(shop)).containsOnly("redis:7.0");
 
             openNow(shop);
-            await("what has waited is done")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("what has waited is done")
                     .untilAsserted(() -> assertThat(images(shop)).hasSize(2).containsOnly("redis:7.0.15"));
             shop.awaitHealthy();
             shop.awaitCondition("MaintenancePending", "False", "NothingWaits");
@@ -100,8 +97,7 @@ class MaintenanceIT {
             assertThat(shop.pods(Labels.REDIS)).hasSize(3);
 
             openNow(shop);
-            await("the fourth one has its share")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the fourth one has its share")
                     .until(() -> shop.status().getPrimaries() == 4
                             && shop.status().getPlan().isEmpty());
             shop.awaitHealthy();

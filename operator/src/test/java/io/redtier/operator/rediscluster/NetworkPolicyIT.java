@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -45,8 +45,7 @@ class NetworkPolicyIT {
 
             shop.apply(
                     SPEC + "access: {allowedNamespaces: {from: Selector, selector: {matchLabels: {tier: guests}}}}\n");
-            await("the guests are admitted")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the guests are admitted")
                     .until(() -> policy(shop).get().getSpec().getIngress().get(0).getFrom().stream()
                             .anyMatch(peer -> peer.getNamespaceSelector() != null
                                     && "guests"
@@ -69,8 +68,7 @@ class NetworkPolicyIT {
             shop.awaitCondition("NetworkIsolated", "False", "NetworkOpen");
 
             // As an earlier operator leaves the status, which knows no such condition.
-            await("the condition is removed")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the condition is removed")
                     // The operator may write the status at the same time.
                     .ignoreExceptionsInstanceOf(KubernetesClientException.class)
                     .untilAsserted(() -> shop.client()

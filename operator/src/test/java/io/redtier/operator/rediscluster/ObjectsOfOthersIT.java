@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -40,14 +40,7 @@ class ObjectsOfOthersIT {
 
             auth.delete();
 
-            await("the Secret is back")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.client()
-                                    .secrets()
-                                    .inNamespace(shop.namespace())
-                                    .withName("shop-auth")
-                                    .get()
-                            != null);
+            eventually("the Secret is back").until(() -> auth.get() != null);
             assertThat(shop.client()
                             .secrets()
                             .inNamespace(shop.namespace())

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -63,15 +63,14 @@ class OrdinaryClientsIT {
 
             shop.annotate(
                     "redtier.io/failover", former.getPod() + "/" + Instant.now().getEpochSecond());
-            await("the pod loses the label")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the pod loses the label")
                     .pollInterval(Duration.ofMillis(50))
-                    .until(() -> "replica".equals(shop.role(former.getPod())));
+                    .until(() -> shop.role(former.getPod()), "replica"::equals);
 
             // The switchover itself disconnects once. A client that a late kube-proxy sends back needs further rounds.
             awaitDisconnection(shop, former, false);
             awaitDisconnection(shop, former, true);
-            await("the rounds end").atMost(ClusterUnderTest.PATIENCE).until(() -> !shop.client()
+            eventually("the rounds end").until(() -> !shop.client()
                     .pods()
                     .inNamespace(shop.namespace())
                     .withName(former.getPod())
@@ -91,7 +90,7 @@ class OrdinaryClientsIT {
                 start("moved-in-faults", "mode: Sentinel\nreplicas: 1\nsentinel: {primaryName: mymaster}\n")) {
             String administrator = shop.administratorPassword();
             shop.annotate("redtier.io/rotate-passwords", "now");
-            await().atMost(ClusterUnderTest.PATIENCE).until(() -> !administrator.equals(shop.administratorPassword()));
+            eventually().until(() -> !administrator.equals(shop.administratorPassword()));
             shop.client()
                     .secrets()
                     .inNamespace(shop.namespace())
@@ -102,8 +101,7 @@ class OrdinaryClientsIT {
 
             shop.kill(crashed.getPod());
 
-            await("both Redis nodes accept the password after the failover")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("both Redis nodes accept the password after the failover")
                     .ignoreExceptions()
                     .untilAsserted(() -> {
                         assertThat(primary(shop).getPod()).isNotEqualTo(crashed.getPod());
@@ -163,22 +161,20 @@ class OrdinaryClientsIT {
     }
 
     private static void awaitDisconnection(ClusterUnderTest shop, NodeStatus node, boolean subscribes) {
-        try (Jedis client = await().atMost(ClusterUnderTest.PATIENCE)
+        try (Jedis client = eventually()
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> connect(shop, node.getIp(), 6379, PASSWORD), Jedis::isConnected)) {
             if (subscribes) {
                 client.sendCommand(Command.SUBSCRIBE, "news");
             }
-            await("the former primary disconnects the client")
-                    .atMost(Duration.ofSeconds(60))
+            eventually("the former primary disconnects the client")
                     .untilAsserted(() -> assertThatThrownBy(() -> client.sendCommand(Command.PING))
                             .isInstanceOf(JedisConnectionException.class));
         }
     }
 
     private static void awaitEndpoints(ClusterUnderTest shop, String pattern) {
-        await("every Redis node announces " + pattern)
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("every Redis node announces " + pattern)
                 .untilAsserted(
                         () -> assertThat(shop.status().getNodes()).hasSize(3).allSatisfy(node -> {
                             try (Jedis client = connect(shop, node.getIp(), 6379, PASSWORD)) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -83,9 +83,8 @@ class PasswordOrderIT {
             shop.awaitHealthy();
             connect(shop, Labels.REDIS, 6379, frozen);
             connect(shop, Labels.SENTINEL, 26379, frozen);
-            await("the workload can log in")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> logIn(secret(shop, WORKLOAD_BINDING)).stream().allMatch("OK"::equals));
+            eventually("the workload can log in").untilAsserted(() -> assertThat(logIn(secret(shop, WORKLOAD_BINDING)))
+                    .containsOnly("OK"));
             kubernetes.faults().freeze(shop.namespace(), frozen);
             try {
                 assertThat(rotateAndLogIn(shop, WORKLOAD_BINDING).get(WORKLOAD_BINDING))
@@ -128,9 +127,7 @@ class PasswordOrderIT {
                     }))
                     .run();
             shop.annotate(PasswordRotation.ANNOTATION, "now");
-            await("all passwords are new")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> replies.size() == names.length);
+            eventually("all passwords are new").until(replies::keySet, seen -> seen.size() == names.length);
         }
         shop.awaitEvents("PasswordsRotated");
         before.values().forEach(secret -> assertThat(logIn(secret)).containsOnly("OK"));

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -45,8 +45,7 @@ class PausedIT {
             shop.awaitCondition("ConfigurationApplied", "False", "Paused");
             set(shop, "maxmemory", "12345678");
             shop.kill("shop-0");
-            await("the status tells that the container was restarted")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the status tells that the container was restarted")
                     .until(() ->
                             pod(shop).getStatus().getContainerStatuses().get(0).getRestartCount() > 0
                                     && shop.condition("Ready").get().getStatus().equals("True"));
@@ -58,21 +57,18 @@ class PausedIT {
             long generation = shop.status().getObservedGeneration();
 
             shop.client().resource(pod(shop)).delete();
-            await("the status tells the address of the new pod")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .untilAsserted(() -> {
-                        assertThat(shop.pods(Labels.REDIS))
-                                .hasSize(1)
-                                .noneMatch(pod -> pod.getMetadata().getUid().equals(uid));
-                        assertThat(shop.status().getNodes())
-                                .extracting(NodeStatus::getIp, NodeStatus::getReady)
-                                .containsExactly(tuple(pod(shop).getStatus().getPodIP(), true));
-                    });
+            eventually("the status tells the address of the new pod").untilAsserted(() -> {
+                assertThat(shop.pods(Labels.REDIS))
+                        .hasSize(1)
+                        .noneMatch(pod -> pod.getMetadata().getUid().equals(uid));
+                assertThat(shop.status().getNodes())
+                        .extracting(NodeStatus::getIp, NodeStatus::getReady)
+                        .containsExactly(tuple(pod(shop).getStatus().getPodIP(), true));
+            });
             assertThat(image(shop)).as("the change waits all the same").isEqualTo("redis:7.0");
 
             shop.apply(SPEC.replace("7.0", "7.0.15").replace("64Mi", "32Mi") + "paused: false\n");
-            await("what has waited is done")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("what has waited is done")
                     .untilAsserted(() -> assertThat(image(shop)).isEqualTo("redis:7.0.15"));
             shop.awaitHealthy();
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -35,9 +35,7 @@ class PersistenceDriftIT {
 
                 redis.configSet(directive, off);
 
-                await("the directive is restored")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> redis.configGet(directive).equals(specified));
+                eventually("the directive is restored").until(() -> redis.configGet(directive), specified::equals);
             }
             shop.awaitEvents(event);
             shop.awaitHealthy();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -80,8 +80,7 @@ class PodTemplateIT {
     }
 
     private static Pod pod(ClusterUnderTest shop) {
-        return await("the pod of " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("the pod of " + shop.namespace())
                 .until(() -> shop.pods(Labels.REDIS), pods -> pods.size() == 1)
                 .get(0);
     }

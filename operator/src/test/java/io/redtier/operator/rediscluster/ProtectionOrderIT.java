@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -79,8 +79,7 @@ class ProtectionOrderIT {
             apply(shop, SPEC + MUTUAL_TLS + "networkPolicy: {enabled: true}\n");
             Resource<StatefulSet> set = object(shop, StatefulSet.class, "shop");
             set.delete();
-            await("the StatefulSet is repaired without the NetworkPolicy")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the StatefulSet is repaired without the NetworkPolicy")
                     .until(set::get, found -> found != null && !found.isMarkedForDeletion());
         }
     }
@@ -92,7 +91,7 @@ class ProtectionOrderIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "narrowed", everyNetwork + OPEN)) {
             Resource<Service> service = object(shop, Service.class, "shop-external");
             Resource<Deployment> proxy = object(shop, Deployment.class, "shop-external");
-            await().atMost(ClusterUnderTest.PATIENCE).until(() -> proxy.get() != null);
+            eventually().until(() -> proxy.get() != null);
             assertThat(allowsAllNamespaces(shop)).isTrue();
 
             apply(shop, oneNetwork + BLOCKED);
@@ -108,12 +107,8 @@ class ProtectionOrderIT {
             apply(shop, oneNetwork);
             assertThat(service.get().getSpec().getLoadBalancerSourceRanges()).containsExactly("127.0.0.0/8");
             apply(shop, everyNetwork + OPEN);
-            await("the ranges can be removed again")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> service.get()
-                            .getSpec()
-                            .getLoadBalancerSourceRanges()
-                            .isEmpty());
+            eventually("the ranges can be removed again")
+                    .until(() -> service.get().getSpec().getLoadBalancerSourceRanges(), ranges -> ranges.isEmpty());
 
             apply(shop, everyNetwork + "paused: true\n");
             shop.awaitCondition("NetworkIsolated", "False", "Outdated");
@@ -132,12 +127,9 @@ class ProtectionOrderIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "tls-first", spec)) {
             shop.awaitHealthy();
             apply(shop, published + "maintenanceWindow: {start: \"0 3 1 " + otherMonth + " *\"}\n");
-            await("the address is in the certificate")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> !shop.condition("ExternallyReachable")
-                            .orElseThrow()
-                            .getReason()
-                            .matches("NoAddress|NotCertified"));
+            eventually("the address is in the certificate").untilAsserted(() -> assertThat(
+                            shop.condition("ExternallyReachable").orElseThrow().getReason())
+                    .isNotIn("NoAddress", "NotCertified"));
             assertThat(object(shop, Secret.class, "shop-external").get()).isNull();
             assertThat(object(shop, Deployment.class, "shop-external").get()).isNull();
             shop.awaitCondition("ExternallyReachable", "False", "TlsPending");
@@ -173,8 +165,7 @@ class ProtectionOrderIT {
         assertThat(isServed(shop, binding, service, ""))
                 .as("a client without a certificate is served")
                 .isFalse();
-        await("a client with the certificate is served")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("a client with the certificate is served")
                 .until(() -> isServed(shop, binding, service, binding.get("tls.crt") + binding.get("tls.key")));
         assertThat(isServed(shop, binding, service, "")).isFalse();
     }
@@ -197,8 +188,7 @@ class ProtectionOrderIT {
         shop.apply(spec);
         Long generation =
                 object(shop, RedisCluster.class, "shop").get().getMetadata().getGeneration();
-        await().atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> generation.equals(shop.status().getObservedGeneration()));
+        eventually().until(() -> shop.status().getObservedGeneration(), generation::equals);
     }
 
     private static boolean allowsAllNamespaces(ClusterUnderTest shop) {

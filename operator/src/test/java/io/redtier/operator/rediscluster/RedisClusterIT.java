@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,6 +112,7 @@ class RedisClusterIT {
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "idle", SPEC)) {
             shop.awaitHealthy();
             AtomicReference<String> last = new AtomicReference<>(version(shop));
+            long queries = shop.operatorQueries("shop-0");
 
             Duration twoLooks = config.rediscluster().resync().multipliedBy(2).plusSeconds(1);
             await("nothing is written in the time of two looks")
@@ -121,17 +123,18 @@ class RedisClusterIT {
                         String now = version(shop);
                         return now.equals(last.getAndSet(now));
                     });
+            eventually("the operator has looked").until(() -> shop.operatorQueries("shop-0") > queries);
+            assertThat(version(shop)).isEqualTo(last.get());
 
             var files = shop.client().configMaps().inNamespace(shop.namespace()).withName("shop-config");
             String original = files.get().getData().get("start.env");
             files.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"start.env\": \"edited\"}}");
-            await("the ConfigMap is corrected")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> original.equals(files.get().getData().get("start.env")));
+            eventually("the ConfigMap is corrected")
+                    .until(() -> files.get().getData().get("start.env"), original::equals);
             var service = shop.client().services().inNamespace(shop.namespace()).withName("shop");
             for (int deletions = 0; deletions < 2; deletions++) {
                 service.delete();
-                await("the Service is back").atMost(ClusterUnderTest.PATIENCE).until(() -> service.get() != null);
+                eventually("the Service is back").until(() -> service.get() != null);
             }
         }
     }

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -63,7 +64,7 @@ class ResizeIT {
 
             shop.apply(CACHE.formatted(50, "allkeys-lru", LARGE));
             shop.awaitApplied();
-            await("the request is withdrawn").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
+            eventually("the request is withdrawn").untilAsserted(() -> assertThat(
                             RedisContainer.memoryLimit(pod(shop).getSpec())
                                     .orElseThrow()
                                     .longValue())
@@ -100,10 +101,8 @@ class ResizeIT {
                 shop.apply(CACHE.formatted(6, "allkeys-lru", SMALL));
                 Matcher estimate = Pattern.compile("about (\\d+) of 20001 keys").matcher(event(shop, "KeysEvicted"));
                 assertThat(estimate.find()).isTrue();
-                await("the estimate comes true")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .untilAsserted(() -> assertThat(20_001 - redis.dbSize())
-                                .isCloseTo(Long.parseLong(estimate.group(1)), Percentage.withPercentage(10)));
+                eventually("the estimate comes true").untilAsserted(() -> assertThat(20_001 - redis.dbSize())
+                        .isCloseTo(Long.parseLong(estimate.group(1)), Percentage.withPercentage(10)));
 
                 shop.client().resource("""
                         apiVersion: redtier.io/v1
@@ -122,7 +121,7 @@ class ResizeIT {
                         .resources(RateLimitPolicy.class)
                         .inNamespace("shrink")
                         .withName("web")
-                        .waitUntilCondition(found -> found.getStatus() != null, 1, TimeUnit.MINUTES);
+                        .waitUntilCondition(found -> found.getStatus() != null, LIMIT.toSeconds(), TimeUnit.SECONDS);
                 shop.apply(CACHE.formatted(3, "allkeys-lru", SMALL));
                 shop.awaitCondition("ConfigurationApplied", "False", "MemoryNeedsApproval");
                 String message =
@@ -159,18 +158,14 @@ class ResizeIT {
         Pod old = pod(shop);
         shop.client().resource(old).delete();
 
-        await("the new pod accepts writes")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .ignoreExceptions()
-                .untilAsserted(() -> {
-                    assertThat(pod(shop).getMetadata().getUid())
-                            .isNotEqualTo(old.getMetadata().getUid());
-                    try (Jedis redis = shop.connect("shop")) {
-                        assertThat(redis.set("key-0", "accepted")).isEqualTo("OK");
-                    }
-                    assertThat(shop.condition("Ready").orElseThrow().getStatus())
-                            .isEqualTo("True");
-                });
+        eventually("the new pod accepts writes").ignoreExceptions().untilAsserted(() -> {
+            assertThat(pod(shop).getMetadata().getUid())
+                    .isNotEqualTo(old.getMetadata().getUid());
+            try (Jedis redis = shop.connect("shop")) {
+                assertThat(redis.set("key-0", "accepted")).isEqualTo("OK");
+            }
+            assertThat(shop.condition("Ready").orElseThrow().getStatus()).isEqualTo("True");
+        });
         shop.awaitCondition("ConfigurationApplied", "False", reason);
         awaitMaxMemory(shop, 64L << 20);
     }
@@ -191,8 +186,7 @@ class ResizeIT {
 
     private static void awaitMaxMemory(ClusterUnderTest shop, long bytes) {
         try (Jedis redis = shop.connect("shop")) {
-            await("maxmemory is " + bytes).atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                            redis.configGet("maxmemory"))
+            eventually("maxmemory is " + bytes).untilAsserted(() -> assertThat(redis.configGet("maxmemory"))
                     .containsValue(String.valueOf(bytes)));
         }
     }

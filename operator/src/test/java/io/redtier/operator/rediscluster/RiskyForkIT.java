@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -85,8 +85,7 @@ class RiskyForkIT {
     private static String awaitRequest(ClusterUnderTest shop, String reason) {
         // Any change starts a reconciliation before the periodic one.
         shop.annotate("example.com/changed", UUID.randomUUID().toString());
-        PendingApproval request = await("the operator asks")
-                .atMost(ClusterUnderTest.PATIENCE)
+        PendingApproval request = eventually("the operator asks")
                 .until(() -> shop.status().getPendingApprovals(), Objects::nonNull)
                 .get(0);
         assertThat(request.getReason()).isEqualTo(reason);
@@ -97,9 +96,7 @@ class RiskyForkIT {
 
     private static void approve(ClusterUnderTest shop, String id) {
         shop.annotate("redtier.io/approve", id);
-        await("the approval is accepted")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> id.equals(shop.status().getAcceptedApproval()));
+        eventually("the approval is accepted").until(() -> shop.status().getAcceptedApproval(), id::equals);
         shop.awaitHealthy();
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -56,13 +56,11 @@ class SentinelFailoverIT {
                     .doesNotContain("PrimaryElected", "ReplicaAttached");
 
             shop.kill(killed);
-            String promoted = await("another pod is the primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            String promoted = eventually("another pod is the primary")
                     .until(() -> shop.status().getCurrentPrimary(), pod -> pod != null && !pod.equals(killed));
             assertThat(shop.role(promoted)).isEqualTo(Labels.PRIMARY);
             assertThat(shop.role(killed)).isNotEqualTo(Labels.PRIMARY);
-            await("the Service leads to the new primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the Service leads to the new primary")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(() -> {
                         try (Jedis jedis = shop.connect("shop")) {
@@ -93,8 +91,7 @@ class SentinelFailoverIT {
                     .map(shop::pods)
                     .flatMap(List::stream)
                     .forEach(pod -> shop.client().resource(pod).delete());
-            await("every pod is a new one")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("every pod is a new one")
                     .untilAsserted(() ->
                             assertThat(addresses(shop)).hasSize(before.size()).doesNotContainAnyElementsOf(before));
 

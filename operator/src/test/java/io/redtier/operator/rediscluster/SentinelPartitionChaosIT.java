@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -51,11 +53,9 @@ class SentinelPartitionChaosIT {
                         .as("replicas that have its write")
                         .isZero();
             }
-            String promoted = await("another pod is the primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            String promoted = eventually("another pod is the primary")
                     .until(() -> shop.status().getCurrentPrimary(), pod -> pod != null && !pod.equals(old.getPod()));
-            await("a write to the new primary reaches the other replica")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("a write to the new primary reaches the other replica")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .untilAsserted(() -> {
                         try (Jedis jedis = shop.connectTo(node(shop, promoted))) {
@@ -65,9 +65,9 @@ class SentinelPartitionChaosIT {
 
             kubernetes.faults().heal();
             shop.awaitHealthy();
-            await("the old primary follows").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                            node(shop, old.getPod()).getRole())
-                    .isEqualTo(NodeRole.Replica));
+            eventually("the old primary follows")
+                    .untilAsserted(
+                            () -> assertThat(node(shop, old.getPod()).getRole()).isEqualTo(NodeRole.Replica));
             assertThat(shop.status().getCurrentPrimary()).isEqualTo(promoted);
             shop.awaitData(KEYS);
             try (Jedis jedis = shop.connectTo(node(shop, old.getPod()))) {
@@ -93,20 +93,18 @@ class SentinelPartitionChaosIT {
 
             kubernetes.faults().unplug(shop.namespace(), old.getPod());
             await("the isolated primary rejects writes")
-                    .atMost(Duration.ofSeconds(20))
+                    .atMost(Duration.ofSeconds(20)) // limits the loss of writes
                     .until(() -> writeInPod(shop, old), reply -> reply.startsWith("NOREPLICAS"));
-            await("another pod is the primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("another pod is the primary")
                     .until(() -> shop.status().getCurrentPrimary(), pod -> pod != null && !pod.equals(old.getPod()));
 
             kubernetes.faults().heal();
-            String reply = await("the old primary stops rejecting writes for being isolated")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            String reply = eventually("the old primary stops rejecting writes for being isolated")
                     .until(() -> writeInPod(shop, old), text -> text.matches("(?s)(OK|READONLY).*"));
             assertThat(reply).startsWith("READONLY");
             shop.awaitHealthy();
             shop.awaitData(KEYS);
-            await("the fence is lifted").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> {
+            eventually("the fence is lifted").untilAsserted(() -> {
                 try (Jedis jedis = shop.connectTo(old)) {
                     assertThat(jedis.configGet("min-replicas-to-write")).containsValue("0");
                 }
@@ -125,7 +123,7 @@ class SentinelPartitionChaosIT {
                 .withName(node.getPod())
                 .writingOutput(reply)
                 .exec("sh", "-c", "REDISCLI_AUTH=$(cat /etc/redtier/auth/password) redis-cli -h $POD_IP SET cut off")) {
-            exec.exitCode().orTimeout(60, TimeUnit.SECONDS).join();
+            exec.exitCode().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
             return reply.toString(StandardCharsets.UTF_8);
         }
     }

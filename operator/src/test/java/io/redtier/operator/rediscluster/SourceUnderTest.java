@@ -1,12 +1,12 @@
 package io.redtier.operator.rediscluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.redtier.crds.UseConsent;
 import io.redtier.crds.rediscluster.SourcePhase;
 import io.redtier.operator.externalredis.ForeignServers;
+import io.redtier.testredis.Waits;
 import java.time.Duration;
 import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.exceptions.JedisException;
@@ -68,8 +68,7 @@ public record SourceUnderTest(ClusterUnderTest shop) {
 
     /** Waits until an assertion holds. Errors of Redis count as not yet. */
     public static void eventually(String what, ThrowingRunnable assertion) {
-        await(what)
-                .atMost(ClusterUnderTest.PATIENCE)
+        Waits.eventually(what)
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(assertion);

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -39,9 +39,8 @@ class StorageClassIT {
     void aTypoIsCorrectedAndAVolumeWithDataIsNeverTouched() {
         PersistentVolumeClaim bound;
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, NAMESPACE, SPEC.formatted("standrad"))) {
-            PersistentVolumeClaim typo = await("a claim that nobody binds")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(this::claim, claim -> claim != null);
+            PersistentVolumeClaim typo =
+                    eventually("a claim that nobody binds").until(this::claim, claim -> claim != null);
             assertThat(typo.getSpec().getVolumeName()).isNull();
 
             shop.apply(SPEC.formatted("standard"));

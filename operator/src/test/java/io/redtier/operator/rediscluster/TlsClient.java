@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.operator.Labels;
 import io.redtier.runtime.tls.NodeSocketFactory;
@@ -87,8 +87,7 @@ final class TlsClient {
     /** As any client does: it follows the addresses that it is told, and each certificate has to name them. */
     static UnifiedJedis connect(ClusterUnderTest shop, Map<String, String> binding) {
         TlsClient tls = new TlsClient(binding);
-        return await("the addresses are in the certificate")
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("the addresses are in the certificate")
                 .ignoreExceptionsInstanceOf(JedisConnectionException.class)
                 .until(() -> open(shop, binding, tls), client -> client.ping() != null);
     }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Event;
@@ -40,7 +40,7 @@ class UnreadableObjectsIT {
 
             // The operator's caches have only a placeholder of such a large object.
             shop.apply(SPEC + "podTemplate: {spec: {unknown: " + "x".repeat(600_000) + "}}\n");
-            await().atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
+            eventually().untilAsserted(() -> assertThat(
                             shop.condition("ConfigurationApplied").orElseThrow().getMessage())
                     .contains("unknown"));
 
@@ -81,28 +81,25 @@ class UnreadableObjectsIT {
             }
 
             List<String> created = List.copyOf(pending);
-            await().atMost(ClusterUnderTest.PATIENCE)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() -> {
-                        for (Event event : shop.client()
-                                .v1()
-                                .events()
-                                .inNamespace(shop.namespace())
-                                .list()
-                                .getItems()) {
-                            if (event.getReason().equals("ReconcileFailed")) {
-                                pending.removeIf(path -> path.endsWith(
-                                        "/" + event.getInvolvedObject().getName()));
-                            }
-                        }
-                        pending.removeIf(
-                                path -> !Serialization.unmarshal(shop.client().raw(path), JsonNode.class)
-                                        .at("/status/conditions")
-                                        .isEmpty());
-                        assertThat(pending)
-                                .as("objects without a report, seed %d", SchemaEdges.SEED)
-                                .isEmpty();
-                    });
+            eventually().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                for (Event event : shop.client()
+                        .v1()
+                        .events()
+                        .inNamespace(shop.namespace())
+                        .list()
+                        .getItems()) {
+                    if (event.getReason().equals("ReconcileFailed")) {
+                        pending.removeIf(path ->
+                                path.endsWith("/" + event.getInvolvedObject().getName()));
+                    }
+                }
+                pending.removeIf(path -> !Serialization.unmarshal(shop.client().raw(path), JsonNode.class)
+                        .at("/status/conditions")
+                        .isEmpty());
+                assertThat(pending)
+                        .as("objects without a report, seed %d", SchemaEdges.SEED)
+                        .isEmpty();
+            });
             shop.awaitHealthy();
             created.forEach(path -> shop.client().raw(path, "DELETE", null));
         }

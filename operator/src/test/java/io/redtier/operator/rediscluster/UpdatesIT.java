@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -47,8 +47,7 @@ class UpdatesIT {
             two.awaitHealthy();
 
             catalogue("7.0.99");
-            ClusterUnderTest first = await("one has tried it")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            ClusterUnderTest first = eventually("one has tried it")
                     .until(
                             () -> Stream.of(one, two)
                                     .filter(shop -> phase(shop).equals(Optional.of(UpdatePhase.TakenBack)))
@@ -63,9 +62,8 @@ class UpdatesIT {
 
             catalogue("7.0.15");
             for (ClusterUnderTest shop : List.of(one, two)) {
-                await("a good version reaches " + shop.namespace())
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> phase(shop).equals(Optional.of(UpdatePhase.Done)));
+                eventually("a good version reaches " + shop.namespace())
+                        .until(() -> phase(shop), Optional.of(UpdatePhase.Done)::equals);
                 assertThat(images(shop)).containsExactly("redis:7.0.15");
                 shop.awaitCondition("VersionUpdated", "True", "UpToDate");
             }

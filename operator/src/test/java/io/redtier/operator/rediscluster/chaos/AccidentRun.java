@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -267,8 +268,7 @@ final class AccidentRun {
     /** @param discarded lost writes whose Redis process still runs, and so was overwritten */
     private void checkDiscardsAreReported(List<Write> discarded, Instant since) {
         if (discarded.size() >= HISTORY_WRITES) {
-            await("an Event reports " + discarded.size() + " discarded writes, such as " + discarded.get(0))
-                    .atMost(Duration.ofSeconds(30))
+            eventually("an Event reports " + discarded.size() + " discarded writes, such as " + discarded.get(0))
                     .until(() -> shop.client().v1().events().inNamespace(shop.namespace()).list().getItems().stream()
                             .filter(event -> event.getReason().equals("WritesDiscarded"))
                             .anyMatch(event ->

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.load.Tally;
@@ -68,14 +68,12 @@ class AddressesChaosIT {
                 Stream.of(shop, other)
                         .flatMap(cluster -> EverythingAtOnceChaosIT.pods(cluster).stream())
                         .forEach(pod -> shop.client().resource(pod).delete());
-                await("each has the addresses of the other")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .untilAsserted(() -> {
-                            insistOnAddresses(shop, otherBefore);
-                            insistOnAddresses(other, before);
-                            assertThat(addresses(shop)).isEqualTo(otherBefore);
-                            assertThat(addresses(other)).isEqualTo(before);
-                        });
+                eventually("each has the addresses of the other").untilAsserted(() -> {
+                    insistOnAddresses(shop, otherBefore);
+                    insistOnAddresses(other, before);
+                    assertThat(addresses(shop)).isEqualTo(otherBefore);
+                    assertThat(addresses(other)).isEqualTo(before);
+                });
             };
             if (fault == Fault.OpenAddressesExchanged) {
                 Trial.run(shop, other, mode, fault, exchange);
@@ -87,8 +85,7 @@ class AddressesChaosIT {
             int nodes = mode == Mode.Cluster ? Mode.SHARDS * (1 + replicas) : 1;
             assertThat(sizes(shop)).as("known nodes").containsOnly(nodes);
             assertThat(sizes(other)).as("known nodes of the other").containsOnly(nodes);
-            Tally tally = await("the other's writes can be read back")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            Tally tally = eventually("the other's writes can be read back")
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(others::readBack, read -> true);
             assertThat(tally.lost()).as("lost writes of the other").isEmpty();

@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,9 +34,6 @@ class ApprovalChaosIT {
 
     /** In which the operator looks at least twice. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(8);
-
-    /** On a machine that is busy with other things. */
-    private static final Duration OPERATOR_START = ClusterUnderTest.PATIENCE.multipliedBy(3);
 
     private static final String UNKNOWN = "0123456789";
 
@@ -80,10 +79,10 @@ class ApprovalChaosIT {
             String wanted = former.equals("shop-1") ? "shop-2" : "shop-1";
             String act = "make " + wanted + " \\(4\\d\\d keys\\) the primary";
             String outdated = offered(shop, isHeldBack, act, "");
-            assertNothingComesOf(UNKNOWN, shop, isHeldBack);
+            assertNothingComesOf(UNKNOWN, shop, wanted, isHeldBack);
             replace(shop, former);
             String approval = offered(shop, isHeldBack, act, outdated);
-            assertNothingComesOf(outdated, shop, isHeldBack);
+            assertNothingComesOf(outdated, shop, wanted, isHeldBack);
 
             approve(shop, approval);
             shop.awaitHealthy();
@@ -112,7 +111,7 @@ class ApprovalChaosIT {
                         cluster -> isDegraded(cluster, "ForeignNode") && isKnownToAll(cluster, address);
                 String act = "make all Redis nodes forget the node at " + Pattern.quote(address);
                 String outdated = offered(shop, isHeldBack, act, "");
-                assertNothingComesOf(UNKNOWN, shop, isHeldBack);
+                assertNothingComesOf(UNKNOWN, shop, Mode.primary(shop).getPod(), isHeldBack);
                 replace(
                         shop,
                         shop.status().getNodes().stream()
@@ -122,7 +121,7 @@ class ApprovalChaosIT {
                                 .getPod());
                 // The ID covers the replication IDs, so it changes again when the new replica has synchronized.
                 String approval = offered(shop, isHeldBack.and(ApprovalChaosIT::hasHealthyTopology), act, outdated);
-                assertNothingComesOf(outdated, shop, isHeldBack);
+                assertNothingComesOf(outdated, shop, Mode.primary(shop).getPod(), isHeldBack);
 
                 approve(shop, approval);
                 shop.awaitHealthy();
@@ -149,8 +148,8 @@ class ApprovalChaosIT {
             ClusterUnderTest shop, Predicate<ClusterUnderTest> isHeldBack, String act, String former) {
         Pattern command = Pattern.compile("To " + act + "[^:]*: kubectl annotate rdc shop -n " + shop.namespace()
                 + " --overwrite redtier\\.io/approve=([0-9a-f]+)");
-        return await("the status offers to " + act)
-                .atMost(OPERATOR_START)
+        return eventually("the status offers to " + act)
+                .atMost(LIMIT.multipliedBy(3))
                 // A node that has just been replaced is not asked yet.
                 .ignoreExceptionsInstanceOf(JedisConnectionException.class)
                 .until(
@@ -176,12 +175,16 @@ class ApprovalChaosIT {
                         "{\"metadata\": {\"annotations\": {\"redtier.io/approve\": \"" + id + "\"}}}");
     }
 
-    private static void assertNothingComesOf(String id, ClusterUnderTest shop, Predicate<ClusterUnderTest> isHeldBack) {
+    private static void assertNothingComesOf(
+            String id, ClusterUnderTest shop, String runningPod, Predicate<ClusterUnderTest> isHeldBack) {
         approve(shop, id);
+        long queries = shop.operatorQueries(runningPod);
         await("everything stays as it is with the approval " + id)
                 .during(LONG_ENOUGH)
                 .atMost(LONG_ENOUGH.multipliedBy(4))
                 .until(() -> isHeldBack.test(shop));
+        eventually("the operator has looked, and still holds back")
+                .until(() -> shop.operatorQueries(runningPod) > queries && isHeldBack.test(shop));
     }
 
     private static boolean isDegraded(ClusterUnderTest shop, String reason) {
@@ -232,7 +235,7 @@ class ApprovalChaosIT {
                 .resource(pod)
                 .waitUntilCondition(
                         now -> now != null && now.getStatus().getPodIP() != null && isRunning(now),
-                        ClusterUnderTest.PATIENCE.toSeconds(),
+                        LIMIT.toSeconds(),
                         TimeUnit.SECONDS);
     }
 

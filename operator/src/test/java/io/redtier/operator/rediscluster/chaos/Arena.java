@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.devcluster.Faults;
@@ -26,9 +27,6 @@ final class Arena implements AutoCloseable {
     /** More than enough for a busy machine to send five heartbeats. */
     private static final Duration NODE_GRACE = Duration.ofSeconds(15);
 
-    /** On a machine that builds other things meanwhile. */
-    private static final Duration START = Duration.ofMinutes(5);
-
     private final EmbeddedCluster kubernetes;
     private final OperatorProcess operator;
 
@@ -47,7 +45,9 @@ final class Arena implements AutoCloseable {
         kubernetes = settings.start();
         // The random accidents approve during faults that last only seconds.
         operator = new OperatorProcess(kubernetes, Map.of("REDTIER_REDISCLUSTER_START_GRACE", "0s"));
-        await("the operator looks after RedisClusters").atMost(START).until(operator::hasStarted);
+        eventually("the operator looks after RedisClusters")
+                .atMost(LIMIT.multipliedBy(2))
+                .until(operator::hasStarted);
     }
 
     EmbeddedCluster kubernetes() {

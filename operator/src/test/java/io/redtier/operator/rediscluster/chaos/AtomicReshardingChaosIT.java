@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
@@ -136,23 +136,20 @@ class AtomicReshardingChaosIT {
     }
 
     private static void awaitShards(ClusterUnderTest shop, int shards) {
-        await(shards + " shards own equal shares")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .untilAsserted(() -> {
-                    assertThat(shop.status().getPhase())
-                            .as("%s", shop.status().getConditions())
-                            .hasToString("Ready");
-                    assertThat(SlotMigrations.owners(shop))
-                            .hasSize(shards)
-                            .allMatch(node -> slots(node).count() >= Slots.COUNT / shards);
-                    assertThat(shop.pods("redis")).hasSize(2 * shards);
-                });
+        eventually(shards + " shards own equal shares").untilAsserted(() -> {
+            assertThat(shop.status().getPhase())
+                    .as("%s", shop.status().getConditions())
+                    .hasToString("Ready");
+            assertThat(SlotMigrations.owners(shop))
+                    .hasSize(shards)
+                    .allMatch(node -> slots(node).count() >= Slots.COUNT / shards);
+            assertThat(shop.pods("redis")).hasSize(2 * shards);
+        });
         LOG.infof("%s has %d shards", shop.namespace(), shards);
     }
 
     private static void awaitReplication(ClusterUnderTest shop) {
-        await("each key is on a primary and on a replica")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("each key is on a primary and on a replica")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(() ->
                         assertThat(countOnAllNodes(shop, FillerKeys.PREFIX)).isEqualTo(2L * FillerKeys.COUNT));

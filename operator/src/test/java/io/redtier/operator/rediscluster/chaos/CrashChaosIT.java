@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -45,7 +45,7 @@ class CrashChaosIT {
             if (mode.replicas() > 0) {
                 awaitReplaced(shop, killed);
             } else {
-                await("it is down").atMost(ClusterUnderTest.PATIENCE).until(() -> restarts(shop, killed) > 0);
+                eventually("it is down").until(() -> restarts(shop, killed), count -> count > 0);
             }
         });
     }
@@ -99,8 +99,7 @@ class CrashChaosIT {
 
     /** Waits until another pod has the place of this primary. */
     static void awaitReplaced(ClusterUnderTest shop, NodeStatus former) {
-        await("another pod takes the place of " + former.getPod() + " in " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("another pod takes the place of " + former.getPod() + " in " + shop.namespace())
                 .until(() -> shop.status().getNodes().stream()
                         .anyMatch(node -> node.getRole() == NodeRole.Primary
                                 && Objects.equals(node.getSlots(), former.getSlots())
@@ -108,8 +107,7 @@ class CrashChaosIT {
     }
 
     static void awaitRole(ClusterUnderTest shop, NodeStatus pod, NodeRole role) {
-        await(pod.getPod() + " of " + shop.namespace() + " is a " + role)
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(pod.getPod() + " of " + shop.namespace() + " is a " + role)
                 .untilAsserted(() -> assertThat(shop.status().getNodes())
                         .filteredOn(node -> node.getPod().equals(pod.getPod()))
                         .extracting(NodeStatus::getRole)

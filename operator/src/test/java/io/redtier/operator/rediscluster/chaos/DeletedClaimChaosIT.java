@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redtier.crds.rediscluster.Phase;
@@ -77,9 +77,8 @@ class DeletedClaimChaosIT {
             shop.apply(Mode.Cluster.onDisk(-1));
 
             awaitNewVolumes(shop);
-            await("the replicas are removed")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> shop.pods("redis").size() == Mode.SHARDS);
+            eventually("the replicas are removed")
+                    .until(() -> shop.pods("redis").size(), count -> count == Mode.SHARDS);
             assertThat(shop.client()
                             .v1()
                             .events()
@@ -98,8 +97,7 @@ class DeletedClaimChaosIT {
     }
 
     private static void awaitNewVolumes(ClusterUnderTest shop) {
-        await("no claim is being deleted").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                        claims(shop))
+        eventually("no claim is being deleted").untilAsserted(() -> assertThat(claims(shop))
                 .as("%s", shop.status().getConditions())
                 .noneMatch(PersistentVolumeClaim::isMarkedForDeletion));
         shop.awaitApplied();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -48,18 +48,14 @@ class DiskFullChaosIT {
                 rewriteAppendOnlyFile(shop, primary);
                 arena.faults().fillDisk(shop.namespace(), claim);
                 try {
-                    await("the primary refuses writes")
-                            .atMost(ClusterUnderTest.PATIENCE)
-                            .until(() -> refusesWrites(shop, primary));
+                    eventually("the primary refuses writes").until(() -> refusesWrites(shop, primary));
                     if (mode == Mode.Sentinel) {
                         CrashChaosIT.awaitReplaced(shop, primary);
                         CrashChaosIT.awaitRole(shop, primary, NodeRole.Replica);
                     } else {
-                        await("its pod is not ready")
-                                .atMost(ClusterUnderTest.PATIENCE)
-                                .until(() -> shop.status().getNodes().stream()
-                                        .filter(node -> node.getPod().equals(primary.getPod()))
-                                        .noneMatch(NodeStatus::getReady));
+                        eventually("its pod is not ready").until(() -> shop.status().getNodes().stream()
+                                .filter(node -> node.getPod().equals(primary.getPod()))
+                                .noneMatch(NodeStatus::getReady));
                     }
                 } finally {
                     arena.faults().freeDisk(shop.namespace(), claim);
@@ -73,8 +69,8 @@ class DiskFullChaosIT {
     private static void rewriteAppendOnlyFile(ClusterUnderTest shop, NodeStatus node) {
         try (Jedis jedis = shop.connectTo(node)) {
             jedis.bgrewriteaof();
-            await("the rewrite has finished").atMost(ClusterUnderTest.PATIENCE).until(() -> jedis.info("persistence")
-                    .contains("aof_rewrite_in_progress:0"));
+            eventually("the rewrite has finished")
+                    .until(() -> jedis.info("persistence"), info -> info.contains("aof_rewrite_in_progress:0"));
         }
     }
 
@@ -84,8 +80,7 @@ class DiskFullChaosIT {
         PodResource pod = shop.client().pods().inNamespace(shop.namespace()).withName(name);
         String uid = pod.get().getMetadata().getUid();
         pod.delete();
-        Pod restarted = await("the new pod is ready or has crashed")
-                .atMost(ClusterUnderTest.PATIENCE)
+        Pod restarted = eventually("the new pod is ready or has crashed")
                 .until(
                         pod::get,
                         now -> now != null

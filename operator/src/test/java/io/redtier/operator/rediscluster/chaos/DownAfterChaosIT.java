@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
 import static io.redtier.operator.rediscluster.plan.DownAfterStep.LOWERED_MILLIS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -41,8 +41,7 @@ class DownAfterChaosIT {
                 try {
                     NodeStatus killed = killPrimaryUntilLowered(shop);
                     trial.awaitWrites();
-                    await("the pods restore downAfter")
-                            .atMost(ClusterUnderTest.PATIENCE)
+                    eventually("the pods restore downAfter")
                             .untilAsserted(() -> assertThat(settings(shop, "down-after-milliseconds"))
                                     .containsExactly("5000", "5000", "5000"));
                     assertThat(settings(shop, "ip")).doesNotContain(killed.getIp());
@@ -67,8 +66,7 @@ class DownAfterChaosIT {
         for (int i = 0; i < ATTEMPTS; i++) {
             NodeStatus killed = Mode.primary(shop);
             arena.faults().kill(shop.namespace(), killed.getPod());
-            await("the operator lowers downAfter, or a replica is promoted without that")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the operator lowers downAfter, or a replica is promoted without that")
                     .until(() -> operatorLeft.get()
                             || shop.status().getNodes().stream()
                                     .anyMatch(node -> node.getRole() == NodeRole.Primary

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -46,12 +46,10 @@ class DrainChaosIT {
         arena.operator().leave();
         try (OperatorProcess acting = operator("operator-drained");
                 ClusterUnderTest shop = arena.shop("drain", MODE, MODE.inMemory())) {
-            await("the first one acts").atMost(ClusterUnderTest.PATIENCE).until(acting::hasStarted);
+            eventually("the first one acts").until(acting::hasStarted);
             shop.awaitHealthy(); // so that the second one has something to prepare with
             try (OperatorProcess standby = operator("operator-elsewhere")) {
-                await("the second one stands by")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(standby::isPrepared);
+                eventually("the second one stands by").until(standby::isPrepared);
                 long before = standby.pid();
                 acting.limit(PERCENT);
                 standby.limit(PERCENT);
@@ -80,8 +78,7 @@ class DrainChaosIT {
                     .evict();
             Thread ending = new Thread(acting::end);
             ending.start();
-            await("the Service leads to another primary")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the Service leads to another primary")
                     .pollInterval(50, TimeUnit.MILLISECONDS)
                     .ignoreExceptionsInstanceOf(JedisException.class) // a node that is promoted cuts its clients off
                     .until(() -> {

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -33,7 +34,7 @@ class EachStepChaosIT {
             Pattern.compile("\"loggerName\":\"[^\"]*\\.(?:PlanExecution|LiveConfigSync)\".*\"message\":\"(\\w+) ");
 
     /** An operator needs some seconds to start, and is started after each kind. */
-    private static final Duration MANY_STARTS = ClusterUnderTest.PATIENCE.multipliedBy(5);
+    private static final Duration MANY_STARTS = LIMIT.multipliedBy(5);
 
     private static final String OTHER_CONFIG =
             "config: {timeout: \"300\"}\npodTemplate: {metadata: {annotations: {example.com/revision: \"2\"}}}\n";
@@ -63,12 +64,13 @@ class EachStepChaosIT {
                 EverythingAtOnceChaosIT.pods(shop)
                         .forEach(pod -> shop.client().resource(pod).delete());
                 awaitKilled(killedInRepair, "Promote", "Replicate", "Label", "Let");
-                await("the status has the new addresses").atMost(MANY_STARTS).untilAsserted(() -> assertThat(
-                                shop.status().getNodes())
-                        .hasSize(1 + Mode.Sentinel.replicas())
-                        .extracting(NodeStatus::getIp)
-                        .doesNotContainNull()
-                        .doesNotContainAnyElementsOf(before));
+                eventually("the status has the new addresses")
+                        .atMost(MANY_STARTS)
+                        .untilAsserted(() -> assertThat(shop.status().getNodes())
+                                .hasSize(1 + Mode.Sentinel.replicas())
+                                .extracting(NodeStatus::getIp)
+                                .doesNotContainNull()
+                                .doesNotContainAnyElementsOf(before));
             });
 
             Set<String> killedInChange = killAfterEachKindOfStep();
@@ -135,7 +137,7 @@ class EachStepChaosIT {
     }
 
     private static void awaitKilled(Set<String> kinds, String... expected) {
-        await("the operator was killed after each kind of step")
+        eventually("the operator was killed after each kind of step")
                 .atMost(MANY_STARTS)
                 .untilAsserted(() -> assertThat(kinds).contains(expected));
     }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -40,8 +40,7 @@ class EverythingAtOnceChaosIT {
             Trial.run(shop, mode, Fault.AllPodsReplaced, () -> {
                 Set<String> before = addresses(shop);
                 pods(shop).forEach(pod -> shop.client().resource(pod).delete());
-                await("every pod of " + shop.namespace() + " has a new address")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("every pod of " + shop.namespace() + " has a new address")
                         .untilAsserted(() -> assertThat(addresses(shop))
                                 .hasSize(before.size())
                                 .doesNotContainAnyElementsOf(before));
@@ -59,8 +58,7 @@ class EverythingAtOnceChaosIT {
                         .map(pod -> pod.getMetadata().getName())
                         .toList();
                 names.forEach(pod -> arena.faults().kill(shop.namespace(), pod));
-                await("all containers of " + shop.namespace() + " were restarted")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("all containers of " + shop.namespace() + " were restarted")
                         .untilAsserted(() -> assertThat(pods(shop))
                                 .allMatch(pod -> pod.getStatus()
                                                 .getContainerStatuses()

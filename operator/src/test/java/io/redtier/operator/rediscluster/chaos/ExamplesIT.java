@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -14,7 +14,6 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.status.Conditions;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.ServerLine;
@@ -192,8 +191,7 @@ class ExamplesIT {
     }
 
     private void awaitReady(RedisCluster example) {
-        await(example.getKind() + " " + name(example) + " is Ready and has its users")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually(example.getKind() + " " + name(example) + " is Ready and has its users")
                 .untilAsserted(() -> {
                     RedisCluster now = client.resource(example).get();
                     assertThat(now.getStatus()).isNotNull();
@@ -208,30 +206,26 @@ class ExamplesIT {
 
     /** Nobody reports that it has loaded the policy, for no such app runs here. */
     private void awaitPublished(CustomResource<?, ? extends PolicyStatus> example) {
-        await(example.getKind() + " " + name(example) + " is published")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .untilAsserted(() -> {
-                    List<Condition> conditions = Optional.ofNullable(
-                                    client.resource(example).get().getStatus())
-                            .map(PolicyStatus::getConditions)
-                            .orElse(List.of());
-                    assertThat(conditions)
-                            .extracting(Condition::getType, Condition::getReason)
-                            .as("%s", conditions)
-                            .contains(tuple("Accepted", "Accepted"))
-                            .containsAnyOf(tuple("Enforced", "NotReported"), tuple("Enforced", "CredentialsReady"));
-                });
+        eventually(example.getKind() + " " + name(example) + " is published").untilAsserted(() -> {
+            List<Condition> conditions = Optional.ofNullable(
+                            client.resource(example).get().getStatus())
+                    .map(PolicyStatus::getConditions)
+                    .orElse(List.of());
+            assertThat(conditions)
+                    .extracting(Condition::getType, Condition::getReason)
+                    .as("%s", conditions)
+                    .contains(tuple("Accepted", "Accepted"))
+                    .containsAnyOf(tuple("Enforced", "NotReported"), tuple("Enforced", "CredentialsReady"));
+        });
     }
 
     private void awaitGone(RedisCluster cluster) {
-        await("the pods of " + name(cluster) + " are gone")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> client.pods()
-                        .inNamespace(cluster.getMetadata().getNamespace())
-                        .withLabel("redtier.io/cluster", cluster.getMetadata().getName())
-                        .list()
-                        .getItems()
-                        .isEmpty());
+        eventually("the pods of " + name(cluster) + " are gone").until(() -> client.pods()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withLabel("redtier.io/cluster", cluster.getMetadata().getName())
+                .list()
+                .getItems()
+                .isEmpty());
     }
 
     private static String name(HasMetadata object) {

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -20,7 +21,6 @@ import redis.clients.jedis.exceptions.JedisException;
 record FirstRewriteAccident(ClusterUnderTest shop, EverySideWriters writers, Random random, Consumer<String> log) {
 
     private static final String REWRITING = "aof_rewrite_in_progress:1";
-    private static final Duration SYNC = Duration.ofMinutes(3);
     private static final Duration PROMOTION = Duration.ofSeconds(45);
 
     /** Expects a healthy RedisCluster. */
@@ -32,8 +32,8 @@ record FirstRewriteAccident(ClusterUnderTest shop, EverySideWriters writers, Ran
                 .toList();
         // An append-only file has no replication ID, so a restart causes a full sync.
         replicas.forEach(this::kill);
-        await("a replica is in its first rewrite").atMost(SYNC).until(() -> replicas.stream()
-                .anyMatch(node -> reports(node, "master_link_status:up", REWRITING)));
+        eventually("a replica is in its first rewrite")
+                .until(() -> replicas.stream().anyMatch(node -> reports(node, "master_link_status:up", REWRITING)));
         AccidentRun.elapse(Duration.ofSeconds(2));
         boolean wholeShard = random.nextInt(3) > 0;
         replace(primary);

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.operator.rediscluster.SourceUnderTest.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -242,13 +241,5 @@ class FollowingShardsChaosIT {
         return new Jedis(
                 address(pod),
                 shop.configuration().password(shop.administratorPassword()).build());
-    }
-
-    private static void eventually(String what, ThrowingRunnable assertion) {
-        await(what)
-                .atMost(ClusterUnderTest.PATIENCE)
-                .pollInterval(Duration.ofMillis(250))
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .untilAsserted(assertion);
     }
 }

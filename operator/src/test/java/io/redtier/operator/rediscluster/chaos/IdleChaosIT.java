@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.ChartRights;
@@ -39,6 +41,7 @@ class IdleChaosIT {
             }
             idle.forEach(ClusterUnderTest::awaitHealthy);
             AtomicLong last = new AtomicLong(writes());
+            long queries = idle.get(0).operatorQueries("shop-0");
             await("no request of the operator is to change anything")
                     .during(LONG_ENOUGH)
                     .atMost(LONG_ENOUGH.multipliedBy(6))
@@ -47,6 +50,8 @@ class IdleChaosIT {
                         long now = writes();
                         return now == last.getAndSet(now);
                     });
+            eventually("the operator has looked").until(() -> idle.get(0).operatorQueries("shop-0") > queries);
+            assertThat(writes()).isEqualTo(last.get());
         } finally {
             idle.forEach(ClusterUnderTest::close);
         }

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,7 +39,7 @@ class LeaseChaosIT {
             shop.awaitHealthy();
             long process = operator.pid();
             lease("{\"holderIdentity\": \"other\", \"leaseDurationSeconds\": 600, \"leaseTransitions\": 7}");
-            await("it stands by").atMost(ClusterUnderTest.PATIENCE).until(operator::standsBy);
+            eventually("it stands by").until(operator::standsBy);
             Resource<Service> service =
                     shop.client().services().inNamespace(shop.namespace()).withName("shop");
             service.delete();
@@ -46,9 +47,9 @@ class LeaseChaosIT {
 
             lease("{\"holderIdentity\": \"\"}");
 
-            await("it acts again").atMost(ClusterUnderTest.PATIENCE).until(() -> service.get() != null);
+            eventually("it acts again").until(() -> service.get() != null);
             shop.apply(Mode.Standalone.inMemory().replace("64Mi", "65Mi"));
-            await("a change reaches Redis").atMost(ClusterUnderTest.PATIENCE).until(() -> {
+            eventually("a change reaches Redis").until(() -> {
                 try (var jedis = shop.connectTo(Mode.primary(shop))) {
                     return jedis.configGet("maxmemory").containsValue(String.valueOf(65 << 20));
                 }

@@ -1,6 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
 import static io.redtier.operator.rediscluster.SourceUnderTest.eventually;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;

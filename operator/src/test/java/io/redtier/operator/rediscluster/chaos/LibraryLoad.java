@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -87,11 +88,11 @@ final class LibraryLoad implements AutoCloseable {
     /** The near caches do not expire during a test, so a missed invalidation fails here. */
     private static void awaitValue(int expected, Supplier<Lookup<Integer>> lookup) {
         await("the other instance sees the change")
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(20)) // a later reconnection could also clear the near cache
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollInterval(PACE)
-                .until(() -> lookup.get().value() == expected);
+                .until(() -> lookup.get().value(), value -> value == expected);
     }
 
     /** Only the first read of each key may load. */
@@ -141,8 +142,7 @@ final class LibraryLoad implements AutoCloseable {
 
     /** Waits until every feature has used each of its keys again, and fails if any call has failed. */
     void awaitCalls() {
-        Map.copyOf(rounds).forEach((feature, before) -> await("calls of " + feature)
-                .atMost(ClusterUnderTest.PATIENCE)
+        Map.copyOf(rounds).forEach((feature, before) -> eventually("calls of " + feature)
                 .until(() -> rounds.get(feature) > before + KEYS || !failures.isEmpty()));
         assertThat(failures).as("failed calls").isEmpty();
     }
@@ -153,15 +153,14 @@ final class LibraryLoad implements AutoCloseable {
         LOG.infof("Rounds of calls: %s", rounds);
         assertThat(failures).as("failed calls").isEmpty();
         assertThat(held).allMatch(LockHandle::isHeld);
-        await("every job has run").atMost(ClusterUnderTest.PATIENCE).until(jobRuns::size, rounds.get("queue")::equals);
+        eventually("every job has run").until(jobRuns::size, rounds.get("queue")::equals);
         assertThat(Set.copyOf(jobRuns.values())).as("runs per job").containsOnly(1);
         assertThat(queue.stats().delayed()).isEqualTo(BACKLOG);
     }
 
     private void stop() {
         stopped = true;
-        await("the calls end").atMost(ClusterUnderTest.PATIENCE).until(() -> threads.stream()
-                .noneMatch(Thread::isAlive));
+        eventually("the calls end").until(() -> threads.stream().noneMatch(Thread::isAlive));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
@@ -63,27 +63,24 @@ final class LibraryWorkload implements AutoCloseable {
         this.shop = shop;
         this.binding = binding;
         shop.client().resourceList(MANIFESTS).inNamespace(shop.namespace()).serverSideApply();
-        await("the policies are published")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .ignoreExceptions()
-                .untilAsserted(() -> {
-                    assertThat(shop.client()
-                                    .resources(CachePolicy.class)
-                                    .inNamespace(shop.namespace())
-                                    .withName("catalog")
-                                    .get()
-                                    .getStatus()
-                                    .getConditions())
-                            .anyMatch(condition -> condition.getReason().equals("ScaledToZero"));
-                    assertThat(shop.client()
-                                    .resources(RateLimitPolicy.class)
-                                    .inNamespace(shop.namespace())
-                                    .withName("limits")
-                                    .get()
-                                    .getStatus()
-                                    .getConditions())
-                            .anyMatch(condition -> condition.getReason().equals("ScaledToZero"));
-                });
+        eventually("the policies are published").ignoreExceptions().untilAsserted(() -> {
+            assertThat(shop.client()
+                            .resources(CachePolicy.class)
+                            .inNamespace(shop.namespace())
+                            .withName("catalog")
+                            .get()
+                            .getStatus()
+                            .getConditions())
+                    .anyMatch(condition -> condition.getReason().equals("ScaledToZero"));
+            assertThat(shop.client()
+                            .resources(RateLimitPolicy.class)
+                            .inNamespace(shop.namespace())
+                            .withName("limits")
+                            .get()
+                            .getStatus()
+                            .getConditions())
+                    .anyMatch(condition -> condition.getReason().equals("ScaledToZero"));
+        });
         Map<String, String> secret = shop.client()
                 .secrets()
                 .inNamespace(shop.namespace())
@@ -113,9 +110,8 @@ final class LibraryWorkload implements AutoCloseable {
                 .bindingDirectory(binding)
                 .build();
         instances.add(instance);
-        await("the instance is connected")
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> instance.health().clusters().containsValue(true));
+        eventually("the instance is connected")
+                .until(() -> instance.health().clusters(), clusters -> clusters.containsValue(true));
         return instance;
     }
 

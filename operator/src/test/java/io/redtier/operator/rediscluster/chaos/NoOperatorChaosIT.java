@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -80,8 +80,7 @@ class NoOperatorChaosIT {
                 } finally {
                     arena.operator().comeBack();
                 }
-                await("the next operator has found the new pod of " + shop.namespace())
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the next operator has found the new pod of " + shop.namespace())
                         .until(() -> !Objects.equals(Mode.primary(shop).getIp(), deleted.getIp()));
             });
         }
@@ -93,8 +92,7 @@ class NoOperatorChaosIT {
                 .filter(node ->
                         node.getRole() == NodeRole.Replica && Objects.equals(node.getShard(), killed.getShard()))
                 .toList();
-        await("a replica of " + killed.getPod() + " leads in " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("a replica of " + killed.getPod() + " leads in " + shop.namespace())
                 .ignoreExceptionsInstanceOf(JedisException.class) // a node that is promoted cuts its clients off
                 .until(() -> replicas.stream().anyMatch(node -> {
                     try (Jedis jedis = shop.connectTo(node)) {

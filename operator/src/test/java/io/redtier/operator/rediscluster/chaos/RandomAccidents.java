@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -286,7 +286,7 @@ final class RandomAccidents {
         Resource<RedisCluster> cluster =
                 client.resources(RedisCluster.class).inNamespace(namespace).withName("shop");
         cluster.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-        await("the RedisCluster is deleted").atMost(ClusterUnderTest.PATIENCE).until(() -> cluster.get() == null);
+        eventually("the RedisCluster is deleted").until(() -> cluster.get() == null);
         applySpec();
         return Optional.of("delete the RedisCluster with --cascade=orphan, and apply it again");
     }

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -31,7 +32,7 @@ class RollChaosIT {
     private static final String OTHER_TEMPLATE =
             "podTemplate: {metadata: {annotations: {example.com/revision: \"2\"}}}\n";
 
-    private static final Duration ROLL = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    private static final Duration ROLL = LIMIT.multipliedBy(3);
 
     private final Arena arena;
 
@@ -89,8 +90,7 @@ class RollChaosIT {
             Trial.run(shop, mode, Fault.OperatorKilledInRollingRestart, () -> {
                 Set<String> before = uids(shop);
                 shop.apply(mode.inMemory() + OTHER_TEMPLATE);
-                await("the first pod of " + shop.namespace() + " is replaced")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the first pod of " + shop.namespace() + " is replaced")
                         .until(() -> !uids(shop).equals(before));
                 arena.operator().kill();
                 awaitReplaced(shop, before);
@@ -110,7 +110,7 @@ class RollChaosIT {
                 Set<String> before = uids(shop);
                 String primary = shop.status().getCurrentPrimary();
                 shop.apply(mode.inMemory() + OTHER_TEMPLATE);
-                await("the Service of " + shop.namespace() + " leaves " + primary)
+                eventually("the Service of " + shop.namespace() + " leaves " + primary)
                         .atMost(ROLL)
                         .pollInterval(Duration.ofMillis(5))
                         .until(() -> !Labels.PRIMARY.equals(shop.role(primary)));
@@ -133,7 +133,7 @@ class RollChaosIT {
 
     /** Waits until there are {@code count} data pods and none of the previous ones. */
     static void awaitReplaced(ClusterUnderTest shop, Set<String> before, int count) {
-        await("every pod of " + shop.namespace() + " is a new one")
+        eventually("every pod of " + shop.namespace() + " is a new one")
                 .atMost(ROLL)
                 .untilAsserted(() -> assertThat(uids(shop)).hasSize(count).doesNotContainAnyElementsOf(before));
     }

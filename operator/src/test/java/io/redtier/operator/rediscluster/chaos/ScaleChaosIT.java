@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Arena.Provider.class)
 class ScaleChaosIT {
 
-    private static final Duration SCALE = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    private static final Duration SCALE = LIMIT.multipliedBy(3);
 
     private final Arena arena;
 
@@ -79,20 +80,19 @@ class ScaleChaosIT {
     }
 
     private static void awaitGrown(ClusterUnderTest shop, int before) {
-        await("there are more pods in " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
-                .until(() -> shop.pods(Labels.REDIS).size() > before);
+        eventually("there are more pods in " + shop.namespace())
+                .until(() -> shop.pods(Labels.REDIS).size(), count -> count > before);
     }
 
     static void awaitPods(ClusterUnderTest shop, int count) {
-        await("there are " + count + " pods in " + shop.namespace())
+        eventually("there are " + count + " pods in " + shop.namespace())
                 .atMost(SCALE)
                 .untilAsserted(() -> assertThat(shop.pods(Labels.REDIS)).hasSize(count));
     }
 
     private static void awaitReplicas(ClusterUnderTest shop, int count) {
-        await("the status of " + shop.namespace() + " shows " + count + " replicas")
+        eventually("the status of " + shop.namespace() + " shows " + count + " replicas")
                 .atMost(SCALE)
-                .until(() -> Integer.valueOf(count).equals(shop.status().getReadyReplicas()));
+                .until(() -> shop.status().getReadyReplicas(), Integer.valueOf(count)::equals);
     }
 }

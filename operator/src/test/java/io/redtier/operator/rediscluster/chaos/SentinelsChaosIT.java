@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -55,8 +55,7 @@ class SentinelsChaosIT {
                 Set<String> before = uids(shop);
                 shop.pods(Labels.SENTINEL)
                         .forEach(pod -> shop.client().resource(pod).delete());
-                await("all sentinels are new ones")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("all sentinels are new ones")
                         .untilAsserted(() -> assertThat(uids(shop)).hasSize(3).doesNotContainAnyElementsOf(before));
                 shop.awaitHealthy();
                 NodeStatus killed = Mode.primary(shop);

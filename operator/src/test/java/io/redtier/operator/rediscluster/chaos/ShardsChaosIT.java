@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
@@ -26,7 +27,7 @@ class ShardsChaosIT {
 
     private static final Logger LOG = Logger.getLogger(ShardsChaosIT.class);
 
-    private static final Duration MOVE = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    private static final Duration MOVE = LIMIT.multipliedBy(3);
     private static final String THREE = Mode.Cluster.inMemory();
     private static final String FOUR = THREE.replace("shards: 3", "shards: 4");
 
@@ -92,7 +93,7 @@ class ShardsChaosIT {
     }
 
     private static void awaitSizes(ClusterUnderTest shop, Predicate<List<Integer>> wanted) {
-        await("slots of " + shop.namespace() + " move")
+        eventually("slots of " + shop.namespace() + " move")
                 .atMost(MOVE)
                 .pollInterval(Duration.ofMillis(20))
                 .ignoreExceptionsInstanceOf(JedisException.class)

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.NodeStatus;
@@ -56,8 +56,7 @@ final class SlotMigrations implements AutoCloseable {
     }
 
     private Migration awaitState(String state) {
-        Map<String, Object> found = await("an atomic slot migration has the state " + state)
-                .atMost(ClusterUnderTest.PATIENCE)
+        Map<String, Object> found = eventually("an atomic slot migration has the state " + state)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(5))
                 .until(

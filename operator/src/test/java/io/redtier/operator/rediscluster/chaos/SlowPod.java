@@ -1,5 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+
 import io.redtier.devcluster.EmbeddedCluster;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -57,7 +59,7 @@ final class SlowPod implements AutoCloseable {
     void end() {
         clock.shutdown();
         try {
-            clock.awaitTermination(1, TimeUnit.MINUTES);
+            clock.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,8 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
-import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
@@ -115,8 +114,7 @@ final class SourceCluster implements AutoCloseable {
     }
 
     private void awaitOn(int node, Function<Jedis, Boolean> condition) {
-        await("Redis node " + node + " of the source")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("Redis node " + node + " of the source")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> on(node, condition));
     }

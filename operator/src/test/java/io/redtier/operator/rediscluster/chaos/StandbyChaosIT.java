@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -36,7 +36,7 @@ class StandbyChaosIT {
         arena.operator().leave();
         try (OperatorProcess acting = operator(ACTING);
                 ClusterUnderTest shop = arena.shop("standby", MODE, MODE.inMemory())) {
-            await("the first one acts").atMost(ClusterUnderTest.PATIENCE).until(acting::hasStarted);
+            eventually("the first one acts").until(acting::hasStarted);
             try (OperatorProcess standby = operator(STANDBY)) {
                 killBoth(shop, acting, standby);
                 assertThat(standby.hasStarted()).isTrue();
@@ -50,7 +50,7 @@ class StandbyChaosIT {
     void whoIsToldToEndGivesTheLeaseBack() {
         arena.operator().leave();
         try (OperatorProcess acting = operator(ACTING)) {
-            await("it acts").atMost(ClusterUnderTest.PATIENCE).until(acting::hasStarted);
+            eventually("it acts").until(acting::hasStarted);
             acting.end();
             assertThat(holder()).isNullOrEmpty();
         } finally {
@@ -61,9 +61,7 @@ class StandbyChaosIT {
     /** One of the two clients writes through the Service of the primary, and has to go on as the other one does. */
     private void killBoth(ClusterUnderTest shop, OperatorProcess acting, OperatorProcess standby) {
         Trial.run(shop, MODE, Fault.OperatorAndPrimaryKilled, () -> {
-            await("the second one is prepared")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(standby::isPrepared);
+            eventually("the second one is prepared").until(standby::isPrepared);
             assertThat(doings()).allMatch(doing -> doing.matches("(get|list|watch) .*"));
 
             acting.leave();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -54,22 +54,16 @@ class StatusChaosIT {
                 String request =
                         shop.status().getCurrentPrimary() + "/" + Instant.now().getEpochSecond();
                 shop.annotate("redtier.io/failover", request);
-                await("the switchover")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .until(() -> request.equals(shop.status().getLastFailoverRequest()));
+                eventually("the switchover").until(() -> shop.status().getLastFailoverRequest(), request::equals);
             }
-            await("three PrimaryChanged Events")
-                    .atMost(ClusterUnderTest.PATIENCE)
-                    .until(() -> primaryChanges(shop) >= 3);
+            eventually("three PrimaryChanged Events").until(() -> primaryChanges(shop), count -> count >= 3);
 
             String node = shop.pods("redis").get(0).getSpec().getNodeName();
             arena.faults().loseNode(node);
             try {
-                await("the status names the Kubernetes node")
-                        .atMost(ClusterUnderTest.PATIENCE)
-                        .untilAsserted(() -> assertThat(
-                                        shop.condition("Degraded").orElseThrow().getMessage())
-                                .contains("Kubernetes node " + node + " is NotReady"));
+                eventually("the status names the Kubernetes node").untilAsserted(() -> assertThat(
+                                shop.condition("Degraded").orElseThrow().getMessage())
+                        .contains("Kubernetes node " + node + " is NotReady"));
             } finally {
                 arena.faults().recoverNode(node);
             }

@@ -1,7 +1,8 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.load.Tally;
@@ -36,7 +37,7 @@ final class Trial {
     private static final int ENOUGH = 100;
 
     /** The operator may have been killed, and the machine may be busy with other things. */
-    static final Duration RECOVERY = ClusterUnderTest.PATIENCE.multipliedBy(3);
+    static final Duration RECOVERY = LIMIT.multipliedBy(3);
 
     private final ClusterUnderTest shop;
     private final Mode mode;
@@ -139,14 +140,12 @@ final class Trial {
     void awaitWrites() {
         int before = plain.count();
         int confirmedBefore = confirming.count();
-        await("both clients write to " + shop.namespace())
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("both clients write to " + shop.namespace())
                 .until(() -> plain.count() > before + ENOUGH && confirming.count() > confirmedBefore + ENOUGH);
     }
 
     private Result result(Fault fault, String server, Duration healthy) {
-        return await("all writes to " + shop.namespace() + " can be read back")
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("all writes to " + shop.namespace() + " can be read back")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(
                         () -> {

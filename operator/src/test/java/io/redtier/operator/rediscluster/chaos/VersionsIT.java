@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.crds.backup.BackupPhase;
@@ -82,8 +82,7 @@ class VersionsIT {
     }
 
     private static void awaitSetting(ClusterUnderTest shop, String field, String value) {
-        await("the sentinels have " + field + " " + value)
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the sentinels have " + field + " " + value)
                 .untilAsserted(
                         () -> assertThat(DownAfterChaosIT.settings(shop, field)).containsOnly(value));
     }
@@ -137,7 +136,7 @@ class VersionsIT {
                     metadata: {name: one}
                     spec: {clusterRef: {name: shop}, destination: {pvc: {claimName: backups}}}
                     """).inNamespace(shop.namespace()).create();
-            await("the backup succeeds").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(shop.client()
+            eventually("the backup succeeds").untilAsserted(() -> assertThat(shop.client()
                             .resources(RedisBackup.class)
                             .inNamespace(shop.namespace())
                             .withName("one")
