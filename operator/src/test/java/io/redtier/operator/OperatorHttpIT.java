@@ -1,7 +1,7 @@
 package io.redtier.operator;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -11,7 +11,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What the kubelet and Prometheus read, and who else may come there. */
@@ -30,7 +29,7 @@ class OperatorHttpIT {
 
     @Test
     void aRunningOperatorIsHealthyAndTellsFigures() throws IOException, InterruptedException {
-        await("it is ready").atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        eventually("it is ready").untilAsserted(() -> {
             HttpResponse<String> up = get(health);
             assertThat(up.statusCode()).as(up.body()).isEqualTo(200);
             assertThat(up.body()).contains("UP").doesNotContain("DOWN");

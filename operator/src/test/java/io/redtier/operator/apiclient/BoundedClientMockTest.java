@@ -1,8 +1,8 @@
 package io.redtier.operator.apiclient;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -19,7 +19,6 @@ import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -96,11 +95,12 @@ class BoundedClientMockTest {
             cluster.client()
                     .resource(map("crowd", "large-0", LARGE + "changed"))
                     .update();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> Placeholder.resolve(store.getByKey("crowd/large-0"), client)
-                            .getData()
-                            .get("key")
-                            .endsWith("changed"));
+            eventually()
+                    .until(
+                            () -> Placeholder.resolve(store.getByKey("crowd/large-0"), client)
+                                    .getData()
+                                    .get("key"),
+                            seen -> seen.endsWith("changed"));
 
             assertThat(REQUESTS)
                     .filteredOn(request -> request.endsWith("/large-0"))
@@ -123,7 +123,7 @@ class BoundedClientMockTest {
         assertThatThrownBy(() -> client.configMaps().inNamespace("crowd").list())
                 .hasMessageContaining("the configmaps of namespace crowd exceed the 2 MiB");
 
-        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> assertThat(client.configMaps()
+        eventually().ignoreExceptions().untilAsserted(() -> assertThat(client.configMaps()
                         .inNamespace("crowd")
                         .withField("metadata.name", "large-1")
                         .list()

@@ -1,13 +1,12 @@
 package io.redtier.operator.backup;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.backup.RedisBackupStatus;
 import io.redtier.devcluster.EmbeddedCluster;
-import io.redtier.operator.rediscluster.ClusterUnderTest;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +45,7 @@ final class BackupClient {
     }
 
     RedisBackupStatus awaitEnd(String namespace, String name) {
-        return await("the backup ends")
-                .atMost(ClusterUnderTest.PATIENCE)
+        return eventually("the backup ends")
                 .until(
                         () -> status(namespace, name),
                         status ->

@@ -1,7 +1,7 @@
 package io.redtier.operator.backup;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -143,8 +143,7 @@ class BackupIT {
                 jedis.select(3);
                 assertThat(jedis.hget("hash", "field")).isEqualTo("value");
             }
-            await("what gave it out is gone")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("what gave it out is gone")
                     .until(() -> kubernetes
                                     .client()
                                     .apps()
@@ -179,12 +178,14 @@ class BackupIT {
                 new Random(1).nextBytes(noise);
                 client.set("noise".getBytes(StandardCharsets.UTF_8), noise);
                 backups.create(namespace, "one", "small");
-                await("an attempt fails").atMost(ClusterUnderTest.PATIENCE).until(() -> String.valueOf(
-                                backups.status(namespace, "one").getConditions())
-                        .contains("retrying after an error"));
+                eventually("an attempt fails")
+                        .until(
+                                () -> String.valueOf(
+                                        backups.status(namespace, "one").getConditions()),
+                                seen -> seen.contains("retrying after an error"));
                 shop.apply(three.replace("shards: 3", "shards: 4"));
-                await("the Job is replaced").atMost(ClusterUnderTest.PATIENCE).until(() -> Integer.valueOf(4)
-                        .equals(backups.status(namespace, "one").getShards()));
+                eventually("the Job is replaced")
+                        .until(() -> backups.status(namespace, "one").getShards(), Integer.valueOf(4)::equals);
                 client.del("noise");
             }
             assertThat(backups.awaitEnd(namespace, "one"))
@@ -201,8 +202,7 @@ class BackupIT {
 
             copy.awaitCondition("Restored", "True", "Restored");
             assertThat(copy.condition("Restored").orElseThrow().getMessage()).contains("Redis evicts some");
-            await("the shards are merged although the window is closed")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the shards are merged although the window is closed")
                     .until(() -> copy.status().getPrimaries() == 3
                             && copy.status().getRestored().getPendingShards() == null);
         }
@@ -242,13 +242,12 @@ class BackupIT {
                     metadata: {name: slow, namespace: %s}
                     spec: {clusterRef: {name: shop}}
                     """.formatted(namespace));
-            await("it says how far it is").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
+            eventually("it says how far it is").untilAsserted(() -> assertThat(
                             backups.status(namespace, "slow").getProgress())
                     .isEqualTo("0 of 1 snapshots stored, 0 bytes read"));
             backups.create(namespace, "large", "small");
 
-            await("the volume is full, which is said while it is tried again")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the volume is full, which is said while it is tried again")
                     .untilAsserted(
                             () -> assertThat(backups.status(namespace, "large").getConditions())
                                     .filteredOn(condition -> condition.getType().equals("Verified"))
@@ -286,14 +285,12 @@ class BackupIT {
                 """)) {
             backups.volume(namespace);
             shop.awaitHealthy();
-            String first = await("the first backup")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            String first = eventually("the first backup")
                     .until(() -> backups.succeeded(namespace), names -> !names.isEmpty())
                     .get(0);
             shop.awaitCondition("BackupHealthy", "True", "Verified");
 
-            await("the second one takes its place")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("the second one takes its place")
                     .untilAsserted(() ->
                             assertThat(backups.succeeded(namespace)).hasSize(1).doesNotContain(first));
             assertThat(shop.status().getLastBackup().getKeys()).isZero();

@@ -1,7 +1,7 @@
 package io.redtier.operator.backup;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -98,8 +98,7 @@ class RdbRestoreIT {
 
     private void assertAllKeysInThreeShards(ClusterUnderTest shop) {
         shop.awaitCondition("Restored", "True", "Restored");
-        await("the keys are spread over three shards")
-                .atMost(ClusterUnderTest.PATIENCE)
+        eventually("the keys are spread over three shards")
                 .until(() -> shop.status().getPrimaries() == 3
                         && shop.status().getRestored().getPendingShards() == null);
         shop.awaitHealthy();
@@ -178,15 +177,17 @@ class RdbRestoreIT {
                             wait
                           done
                 """.formatted(pod, namespace));
-        await("the files are written").atMost(ClusterUnderTest.PATIENCE).until(() -> "Succeeded"
-                .equals(kubernetes
-                        .client()
-                        .pods()
-                        .inNamespace(namespace)
-                        .withName(pod)
-                        .get()
-                        .getStatus()
-                        .getPhase()));
+        eventually("the files are written")
+                .until(
+                        () -> kubernetes
+                                .client()
+                                .pods()
+                                .inNamespace(namespace)
+                                .withName(pod)
+                                .get()
+                                .getStatus()
+                                .getPhase(),
+                        "Succeeded"::equals);
         kubernetes.client().pods().inNamespace(namespace).withName(pod).delete();
     }
 

@@ -1,7 +1,8 @@
 package io.redtier.operator.backup;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -29,7 +30,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Test;
 @NeedsLinux
 class RestoredBackupMockTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** A backup with this annotation is replaced while the operator reconciles it. */
     private static final String REPLACE = "example.com/replace";
 
@@ -139,7 +138,7 @@ class RestoredBackupMockTest {
         try (watch) {
             client.resource(replaced).create();
 
-            assertThat(firstWithStatus).succeedsWithin(PATIENCE);
+            assertThat(firstWithStatus).succeedsWithin(LIMIT);
         }
         RedisBackup successor = firstWithStatus.join();
         assertThat(successor.getMetadata().getAnnotations()).doesNotContainKey(REPLACE);
@@ -174,8 +173,7 @@ class RestoredBackupMockTest {
     }
 
     private static RedisBackupStatus nextStatus(RedisBackup backup, RedisBackupStatus before) {
-        return await("the status changes")
-                .atMost(PATIENCE)
+        return eventually("the status changes")
                 .until(() -> client.resource(backup).get().getStatus(), status -> !status.equals(before));
     }
 
@@ -221,8 +219,7 @@ class RestoredBackupMockTest {
         backup.setStatus(status);
         client.resource(backup).updateStatus();
 
-        return await("the result is recorded")
-                .atMost(PATIENCE)
+        return eventually("the result is recorded")
                 .until(
                         () -> client.resource(backup).get(),
                         found -> !found.getMetadata().getAnnotations().isEmpty());
@@ -244,8 +241,7 @@ class RestoredBackupMockTest {
     private static RedisBackup create(String name, Map<String, String> annotations, Map<String, String> labels) {
         RedisBackup backup = manifest(name, annotations, labels);
         client.resource(backup).create();
-        return await(name + " has a status")
-                .atMost(PATIENCE)
+        return eventually(name + " has a status")
                 .until(() -> client.resource(backup).get(), found -> Objects.nonNull(found.getStatus()));
     }
 }

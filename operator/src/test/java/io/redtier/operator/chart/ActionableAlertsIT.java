@@ -1,6 +1,7 @@
 package io.redtier.operator.chart;
 
-import static io.redtier.operator.chart.MonitoredCluster.PATIENCE;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -140,8 +141,8 @@ class ActionableAlertsIT {
     private static void rollOut(ClusterUnderTest shop) {
         List<String> before = podUids(shop);
         shop.apply(SENTINEL.formatted(1));
-        await("all Redis pods are replaced")
-                .atMost(PATIENCE)
+        eventually("all Redis pods are replaced")
+                .atMost(LIMIT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(podUids(shop)).hasSize(2).doesNotContainAnyElementsOf(before));
         shop.awaitApplied();
         shop.awaitData(100);

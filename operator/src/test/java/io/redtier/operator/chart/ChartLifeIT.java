@@ -1,8 +1,9 @@
 package io.redtier.operator.chart;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class ChartLifeIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String RELEASE = "redtier --namespace redtier-system --wait --timeout 8m";
     private static final String CHART = "../helm/redtier";
 
@@ -95,7 +95,7 @@ class ChartLifeIT {
                 + former + "\"]}}'");
 
         String notes = shell.run("helm upgrade " + RELEASE + " " + CHART);
-        await("the finalizer is gone").atMost(PATIENCE).untilAsserted(() -> assertThat(
+        eventually("the finalizer is gone").atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(
                         policy().getMetadata().getFinalizers())
                 .isEmpty());
         follow(notes);
@@ -117,17 +117,20 @@ class ChartLifeIT {
         assertThat(pods("default")).isEqualTo(all);
         assertThat(shell.run("kubectl get crds -o name").lines())
                 .contains("customresourcedefinition.apiextensions.k8s.io/redisclusters.redtier.io");
-        await("nothing of the chart is left in its namespace").atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        shell.run("kubectl get all,secrets,configmaps,roles,rolebindings -n redtier-system -o name"
-                                + " -l app.kubernetes.io/instance=redtier"))
-                .doesNotContain("/"));
+        eventually("nothing of the chart is left in its namespace")
+                .atMost(LIMIT.multipliedBy(2))
+                .untilAsserted(() -> assertThat(shell.run(
+                                "kubectl get all,secrets,configmaps,roles,rolebindings -n redtier-system -o name"
+                                        + " -l app.kubernetes.io/instance=redtier"))
+                        .doesNotContain("/"));
         shell.run("kubectl delete cpol,rlim -A --all --timeout=60s");
-        await("what was published goes with the policy").atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        client.configMaps()
+        eventually("what was published goes with the policy")
+                .atMost(LIMIT.multipliedBy(2))
+                .untilAsserted(() -> assertThat(client.configMaps()
                                 .inNamespace("shop")
                                 .withName("deployment-catalog-redtier")
                                 .get())
-                .isNull());
+                        .isNull());
         shell.run("kubectl delete namespace shop --timeout=5m");
     }
 
@@ -148,7 +151,7 @@ class ChartLifeIT {
                 kubectl -n redtier-system scale deployment/redtier-operator --replicas=1
                 kubectl -n redtier-system rollout status deployment/redtier-operator --timeout=5m
                 """);
-        await("it is withdrawn").atMost(PATIENCE).untilAsserted(() -> assertThat(client.configMaps()
+        eventually("it is withdrawn").atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(client.configMaps()
                         .inNamespace("shop")
                         .withName("deployment-catalog-redtier")
                         .get())
@@ -204,8 +207,8 @@ class ChartLifeIT {
                 YAML
                 kubectl -n shop wait --for=condition=Accepted cachepolicy/%1$s --timeout=5m
                 """.formatted(deployment));
-        await("it is published")
-                .atMost(PATIENCE)
+        eventually("it is published")
+                .atMost(LIMIT.multipliedBy(2))
                 .until(() -> client.configMaps()
                                 .inNamespace("shop")
                                 .withName("deployment-" + deployment + "-redtier")

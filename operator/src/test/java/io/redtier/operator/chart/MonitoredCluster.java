@@ -15,6 +15,7 @@ import java.util.List;
 record MonitoredCluster(EmbeddedCluster kubernetes, Shell shell, PrometheusProcess prometheus)
         implements AutoCloseable {
 
+    /** Shorter than the five minutes after which time alone fires or clears many alerts. */
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
     /** @param thresholds see {@link PrometheusProcess} */

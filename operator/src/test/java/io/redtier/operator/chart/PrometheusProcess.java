@@ -1,6 +1,6 @@
 package io.redtier.operator.chart;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -50,13 +49,10 @@ final class PrometheusProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        await("Prometheus is ready")
-                .atMost(Duration.ofMinutes(2))
-                .ignoreExceptions()
-                .until(() -> {
-                    get("/-/ready");
-                    return true;
-                });
+        eventually("Prometheus is ready").ignoreExceptions().until(() -> {
+            get("/-/ready");
+            return true;
+        });
     }
 
     static boolean isHere() {

@@ -39,10 +39,12 @@ class LiveNodesMockTest {
                 .isInstanceOf(KubernetesClientException.class);
 
         int asked = server.getRequestCount();
-        await("it is asked again").atMost(Duration.ofSeconds(30)).until(() -> {
-            assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
-            return server.getRequestCount() > asked;
-        });
+        await("it is asked again before its answer expires after a minute")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> {
+                    assertThat(live.addresses(SHOP, Set.of(POD))).containsExactly(POD);
+                    return server.getRequestCount() > asked;
+                });
     }
 
     @Test

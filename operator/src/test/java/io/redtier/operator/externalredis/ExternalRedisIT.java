@@ -1,6 +1,6 @@
 package io.redtier.operator.externalredis;
 
-import static io.redtier.operator.externalredis.LimitedApp.eventually;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
@@ -75,7 +75,7 @@ class ExternalRedisIT {
         assertThat(app.status().getWorkloadLogins()).isEqualTo(WorkloadLogins.Own);
         app.assertEnforced(directory);
         assertThat(users(redis)).containsExactlyInAnyOrder("default", "somebody", user);
-        eventually("the status counts the key that belongs to no policy", () -> assertThat(
+        eventually("the status counts the key that belongs to no policy").untilAsserted(() -> assertThat(
                         app.status().getUsage())
                 .isNotNull()
                 .satisfies(usage -> assertThat(usage.getUnowned().getKeys()).isEqualTo(1))
@@ -86,20 +86,20 @@ class ExternalRedisIT {
                 .resources(RateLimitPolicy.class)
                 .inNamespace(app.namespace())
                 .delete();
-        eventually("the user goes with the last policy", () -> assertThat(users(redis))
-                .containsExactlyInAnyOrder("default", "somebody"));
-        eventually(
-                "the binding Secret is deleted", () -> assertThat(app.binding()).isEmpty());
+        eventually("the user goes with the last policy")
+                .untilAsserted(() -> assertThat(users(redis)).containsExactlyInAnyOrder("default", "somebody"));
+        eventually("the binding Secret is deleted")
+                .untilAsserted(() -> assertThat(app.binding()).isEmpty());
 
         app.limit();
-        eventually(
-                "the password is new",
-                () -> assertThat(app.binding().get("password")).isNotNull().isNotEqualTo(password));
-        eventually("it comes back with the next one", () -> assertThat(users(redis))
-                .hasSize(3));
+        eventually("the password is new")
+                .untilAsserted(() ->
+                        assertThat(app.binding().get("password")).isNotNull().isNotEqualTo(password));
+        eventually("it comes back with the next one")
+                .untilAsserted(() -> assertThat(users(redis)).hasSize(3));
         app.client().resources(ExternalRedis.class).inNamespace(app.namespace()).delete();
-        eventually("and goes with the ExternalRedis", () -> assertThat(users(redis))
-                .containsExactlyInAnyOrder("default", "somebody"));
+        eventually("and goes with the ExternalRedis")
+                .untilAsserted(() -> assertThat(users(redis)).containsExactlyInAnyOrder("default", "somebody"));
         try (Jedis jedis = redis.connect()) {
             assertThat(jedis.get("data")).isEqualTo("of others");
         }
@@ -149,10 +149,11 @@ class ExternalRedisIT {
         servers.awaitKnown(sentinel, replica);
         primary.close();
 
-        eventually(
-                "the replica is the primary now", () -> assertThat(app.status().getNodes())
+        eventually("the replica is the primary now")
+                .untilAsserted(() -> assertThat(app.status().getNodes())
                         .contains(new ExternalNodeStatus(replica.host() + ":6379", NodeRole.Primary)));
-        eventually("and the binding says so", () -> assertThat(app.binding()).containsEntry("host", replica.host()));
+        eventually("and the binding says so")
+                .untilAsserted(() -> assertThat(app.binding()).containsEntry("host", replica.host()));
         app.assertEnforced(directory);
     }
 

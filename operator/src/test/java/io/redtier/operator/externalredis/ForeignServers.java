@@ -1,7 +1,8 @@
 package io.redtier.operator.externalredis;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import io.redtier.testredis.RedisProcess;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,7 +26,6 @@ public final class ForeignServers implements AutoCloseable {
 
     public static final String PASSWORD = "of-their-own";
     public static final String SENTINEL_PASSWORD = "of-the-sentinels";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Path directory;
     private final Deque<Runnable> started = new ArrayDeque<>();
@@ -47,7 +46,7 @@ public final class ForeignServers implements AutoCloseable {
             jedis.configSet("replica-announce-ip", replica.host());
             jedis.replicaof(primary.host(), 6379);
         }
-        await("the primary knows its replica").atMost(PATIENCE).until(() -> {
+        eventually("the primary knows its replica").until(() -> {
             try (Jedis jedis = primary.connect()) {
                 return jedis.info("replication").contains("ip=" + replica.host());
             }
@@ -70,7 +69,7 @@ public final class ForeignServers implements AutoCloseable {
         }
         command.add("--cluster-yes");
         run(command);
-        await("all nodes serve").atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> {
+        eventually("all nodes serve").until(() -> nodes.stream().allMatch(node -> {
             try (Jedis jedis = node.connect()) {
                 return jedis.clusterInfo().contains("cluster_state:ok")
                         && jedis.clusterInfo().contains("cluster_known_nodes:3");
@@ -111,8 +110,7 @@ public final class ForeignServers implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        await("the sentinel answers")
-                .atMost(PATIENCE)
+        eventually("the sentinel answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis jedis = new Jedis(new HostAndPort(host, 26379))) {
@@ -125,7 +123,7 @@ public final class ForeignServers implements AutoCloseable {
 
     /** Waits until a sentinel could promote a replica. */
     public void awaitKnown(String sentinel, RedisProcess replica) {
-        await("the sentinel knows the replica").atMost(PATIENCE).until(() -> {
+        eventually("the sentinel knows the replica").until(() -> {
             try (Jedis jedis = new Jedis(new HostAndPort(sentinel, 26379))) {
                 jedis.auth(SENTINEL_PASSWORD);
                 return jedis.sentinelReplicas("mymaster").stream()
@@ -165,7 +163,7 @@ public final class ForeignServers implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(log)).isZero();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,6 @@
 package io.redtier.operator.externalredis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -18,6 +17,7 @@ import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.testredis.ConfiguredRedis;
 import io.redtier.testredis.ReservedPorts;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -151,7 +151,7 @@ class Ipv6ServersIT {
     }
 
     private static void eventually(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).ignoreExceptions().until(condition);
+        Waits.eventually().ignoreExceptions().until(condition);
     }
 
     private static String decode(String entry) {

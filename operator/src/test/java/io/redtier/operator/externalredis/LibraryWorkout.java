@@ -1,7 +1,7 @@
 package io.redtier.operator.externalredis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Listening;
@@ -33,8 +33,6 @@ final class LibraryWorkout {
             locks: {payment: {lease: 1m, fencing: true}}
             queues: {mail: {}}
             """;
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private LibraryWorkout() {}
 
@@ -88,7 +86,7 @@ final class LibraryWorkout {
         queue.add("now");
         AtomicInteger handled = new AtomicInteger();
         try (Workers workers = queue.work(job -> handled.incrementAndGet())) {
-            await("the job is handled").atMost(PATIENCE).until(() -> handled.get() == 1 && workers.running() == 0);
+            eventually("the job is handled").until(() -> handled.get() == 1 && workers.running() == 0);
         }
     }
 
@@ -105,9 +103,7 @@ final class LibraryWorkout {
         Listening flusher =
                 changes.flushWith(batch -> written.addAndGet(batch.changes().size()));
         try (flusher) {
-            await("all changes are written")
-                    .atMost(PATIENCE)
-                    .until(() -> changes.stats().pending() == 0);
+            eventually("all changes are written").until(() -> changes.stats().pending(), seen -> seen == 0);
         }
         assertThat(written).hasValue(count);
     }

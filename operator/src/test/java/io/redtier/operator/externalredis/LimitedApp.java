@@ -1,7 +1,7 @@
 package io.redtier.operator.externalredis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,12 +23,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.awaitility.core.ThrowingRunnable;
 
 /** Deployment catalog in a namespace of its own, with a limit of one request a day on the ExternalRedis legacy. */
 record LimitedApp(KubernetesClient client, String namespace) {
 
-    static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final RequestAttributes REQUEST =
             RequestAttributes.builder().clientIp("10.0.0.1").build();
 
@@ -70,7 +68,8 @@ record LimitedApp(KubernetesClient client, String namespace) {
                 """.formatted(namespace, spec));
         app.limit();
         app.awaitCondition("Accepted");
-        eventually("the workload has a login", () -> assertThat(app.binding()).containsKey("password"));
+        eventually("the workload has a login")
+                .untilAsserted(() -> assertThat(app.binding()).containsKey("password"));
         return app;
     }
 
@@ -98,7 +97,7 @@ record LimitedApp(KubernetesClient client, String namespace) {
                 .bindingDirectory(mounted)
                 .commandTimeout(Duration.ofSeconds(10))
                 .build()) {
-            await("the limit rejects").atMost(PATIENCE).until(() -> {
+            eventually("the limit rejects").until(() -> {
                 var decision = redtier.limiter().check(REQUEST);
                 return !decision.allowed() && !decision.degraded();
             });
@@ -108,7 +107,7 @@ record LimitedApp(KubernetesClient client, String namespace) {
 
     /** Until a condition of the policy is true. */
     private void awaitCondition(String type) {
-        eventually(type, () -> {
+        eventually(type).untilAsserted(() -> {
             PolicyStatus status = client.resources(RateLimitPolicy.class)
                     .inNamespace(namespace)
                     .withName("limits")
@@ -156,9 +155,5 @@ record LimitedApp(KubernetesClient client, String namespace) {
 
     private void apply(String yaml) {
         client.resource(yaml).fieldManager("kubectl").forceConflicts().serverSideApply();
-    }
-
-    static void eventually(String what, ThrowingRunnable assertion) {
-        await(what).atMost(PATIENCE).untilAsserted(assertion);
     }
 }

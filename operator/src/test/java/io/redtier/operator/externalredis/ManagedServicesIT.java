@@ -7,10 +7,10 @@ import static io.redtier.operator.externalredis.ServiceProfile.ELASTICACHE_SERVE
 import static io.redtier.operator.externalredis.ServiceProfile.MEMORYDB;
 import static io.redtier.operator.externalredis.ServiceProfile.REDIS_CLOUD;
 import static io.redtier.operator.externalredis.ServiceProfile.REDIS_SOFTWARE;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -131,8 +131,7 @@ class ManagedServicesIT {
         try (Redtier redtier = library(document)) {
             LibraryWorkout.run(redtier, profile.equals(ELASTICACHE_SERVERLESS) ? 2_100 : 10);
             documents.startGeneration(endpoint, "catalog:", "items", Duration.ofHours(1));
-            await("the operator reads the instance's report")
-                    .atMost(PATIENCE)
+            eventually("the operator reads the instance's report")
                     .until(
                             () -> documents
                                     .readHash(endpoint, KeySchema.reportsKey(document.workload()))

@@ -1,7 +1,7 @@
 package io.redtier.operator.externalredis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -48,10 +48,10 @@ class SilentServersMockTest {
                     operator.start();
                     create(client, "other", 1, silent.getLocalPort(), "auth: {secretRef: {name: missing}}");
 
-                    await().atMost(PATIENCE).until(() -> withStatus(client, "other") == 1);
+                    eventually().until(() -> withStatus(client, "other"), seen -> seen == 1);
                     assertThat(withStatus(client, "slow")).isZero();
                 }
-                await().atMost(PATIENCE).until(() -> withStatus(client, "slow") == 3 * THREADS);
+                eventually().until(() -> withStatus(client, "slow"), seen -> seen == 3 * THREADS);
             } finally {
                 ExecutorService scheduler = operator.getConfigurationService()
                         .getExecutorServiceManager()

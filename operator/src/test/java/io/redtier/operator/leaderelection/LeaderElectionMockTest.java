@@ -1,7 +1,7 @@
 package io.redtier.operator.leaderelection;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 @NeedsLinux
 class LeaderElectionMockTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** So long that nothing in these tests happens because it is over. */
     private static final Duration DURATION = Duration.ofMinutes(10);
 
@@ -79,11 +78,11 @@ class LeaderElectionMockTest {
     }
 
     private static void awaitActs(LeaderElection election) {
-        await("it may act").atMost(PATIENCE).until(() -> !election.term().isOver());
+        eventually("it may act").until(() -> !election.term().isOver());
     }
 
     private static void awaitOver(LeaderTerm leaderTerm) {
-        await("it may act no longer").atMost(PATIENCE).until(leaderTerm::isOver);
+        eventually("it may act no longer").until(leaderTerm::isOver);
     }
 
     private static String holder(String namespace) {
@@ -138,7 +137,7 @@ class LeaderElectionMockTest {
         try (LeaderElection one = election("uninstalled", "one")) {
             awaitActs(one);
             lease.delete();
-            await("it is there again").atMost(PATIENCE).until(() -> lease.get() != null);
+            eventually("it is there again").until(() -> lease.get() != null);
 
             one.leave();
             lease.delete();

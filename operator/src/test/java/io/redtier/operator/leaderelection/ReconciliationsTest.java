@@ -1,7 +1,7 @@
 package io.redtier.operator.leaderelection;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -22,7 +22,7 @@ class ReconciliationsTest {
     @Test
     void aRunningReconciliationFinishesItsStepsAndMayStillWrite() throws Exception {
         Future<Boolean> mayWrite = reconciliations.submit(() -> {
-            await().atMost(Duration.ofSeconds(50)).until(reconciliations::isShutdown);
+            eventually().until(reconciliations::isShutdown);
             return steps.submit(fence::isOpen).get();
         });
 

@@ -1,7 +1,7 @@
 package io.redtier.operator.migration;
 
 import static io.redtier.operator.externalredis.ForeignServers.PASSWORD;
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.crds.externalredis.ExternalEndpoint;
 import io.redtier.crds.externalredis.ExternalRedisSpec;
@@ -133,7 +133,7 @@ abstract class MigrationFixture {
     }
 
     static <T> T until(Callable<T> attempt, Predicate<T> done) {
-        return await().atMost(PATIENCE)
+        return eventually()
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))

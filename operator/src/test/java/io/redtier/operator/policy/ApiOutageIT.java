@@ -1,6 +1,6 @@
 package io.redtier.operator.policy;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.testredis.Slow;
 import java.time.Duration;
@@ -30,9 +30,8 @@ class ApiOutageIT {
             world.objects()
                     .cachePolicy("outage", "catalog", "{name: redis}", "outage:", "caches: {products: {ttl: 1h}}");
             AtomicInteger attempts = new AtomicInteger();
-            await("all retries were in vain")
+            eventually("all retries were in vain")
                     .during(NO_MORE_RETRIES)
-                    .atMost(Duration.ofMinutes(3))
                     .pollInterval(Duration.ofMillis(200))
                     .until(() -> {
                         int now = world.writes("/outage/configmaps/").size();

@@ -1,8 +1,8 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -65,10 +65,9 @@ class MovedBacklogMockTest {
                     .extracting("keyPrefix", "pending")
                     .containsExactly(tuple(prefix("old"), 1L));
         });
-        await("the permission outlasts the grace period")
-                .during(Duration.ofSeconds(4))
-                .atMost(Duration.ofSeconds(60))
-                .until(this::mayUseOldPrefix);
+        throughout(Duration.ofSeconds(4), () -> world.publications(namespace), () -> assertThat(mayUseOldPrefix())
+                .as("the permission outlasts the grace period")
+                .isTrue());
 
         List<String> jobs = new CopyOnWriteArrayList<>();
         Map<String, String> rows = new ConcurrentHashMap<>();

@@ -1,7 +1,6 @@
 package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,6 +18,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -42,7 +42,6 @@ class PolicyIT {
 
     private static final String NAMESPACE = "policies";
     private static final String KEY = KeySchema.policyKey(new Workload(NAMESPACE, "Deployment", "catalog"));
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     EmbeddedCluster kubernetes;
 
@@ -153,12 +152,10 @@ class PolicyIT {
         try (Jedis jedis = connect()) {
             Thread thread = new Thread(() -> jedis.subscribe(listener, KEY));
             thread.start();
-            await("subscribed").atMost(PATIENCE).until(listener::isSubscribed);
+            Waits.eventually("subscribed").until(listener::isSubscribed);
             change.run();
             // The one before may be announced again, where an answer of Redis was lost.
-            await("generation " + generation + " is announced")
-                    .atMost(PATIENCE)
-                    .until(() -> heard.contains(generation));
+            Waits.eventually("generation " + generation + " is announced").until(() -> heard.contains(generation));
             listener.unsubscribe();
             thread.join();
         }
@@ -259,9 +256,6 @@ class PolicyIT {
     }
 
     private static void eventually(String what, ThrowingRunnable assertion) {
-        await(what)
-                .atMost(PATIENCE)
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .untilAsserted(assertion);
+        Waits.eventually(what).ignoreExceptionsInstanceOf(JedisException.class).untilAsserted(assertion);
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
@@ -93,10 +93,8 @@ class PolicyMockTest {
                 .isPositive();
 
         int writes = world.writes("/both/").size();
-        await("several verifications write nothing")
-                .during(Duration.ofMillis(2500))
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> world.writes("/both/").size() == writes);
+        throughout(Duration.ofMillis(2500), () -> world.publications("both"), () -> assertThat(world.writes("/both/"))
+                .hasSize(writes));
     }
 
     @Test

@@ -46,6 +46,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Waits;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -74,6 +75,8 @@ public final class PolicyWorld implements AutoCloseable {
     static final int MOST_POLICIES = 40;
 
     static final int MOST_OF_REPORTS = 1 << 20;
+
+    /** Excludes the fallbacks after two minutes: the operator then shows any change of usage, and ignores silent pods. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final RedisProcess redis;
@@ -81,6 +84,7 @@ public final class PolicyWorld implements AutoCloseable {
     private final KubernetesClient client;
     private final RecordingClient operatorClient;
     private final Map<String, Integer> publications = new ConcurrentHashMap<>();
+    private final Map<String, Integer> bindingChecks = new ConcurrentHashMap<>();
     private WatchedNamespaces namespaces =
             new WatchedNamespaces(Settings.with(Map.of()).operator());
     private Clock reportClock = Clock.systemUTC();
@@ -145,6 +149,12 @@ public final class PolicyWorld implements AutoCloseable {
                     public PublishResult publish(Workload workload) {
                         publications.merge(workload.namespace(), 1, Integer::sum);
                         return super.publish(workload);
+                    }
+
+                    @Override
+                    public void trimBinding(Workload workload) {
+                        super.trimBinding(workload);
+                        bindingChecks.merge(workload.namespace(), 1, Integer::sum);
                     }
                 };
         InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), reportClock);
@@ -273,6 +283,11 @@ public final class PolicyWorld implements AutoCloseable {
         return publications.getOrDefault(namespace, 0);
     }
 
+    /** How often the operator has checked a binding Secret without policies in a namespace. */
+    int bindingChecks(String namespace) {
+        return bindingChecks.getOrDefault(namespace, 0);
+    }
+
     /** Lets no write of the operator through of which the path holds {@code part}; null for all again. */
     void lose(String part) {
         operatorClient.lose(part);
@@ -382,7 +397,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** Changes an object as kubectl edit does: read again and written again where the operator came in between. */
     public <T> void edit(Resource<T> resource, Consumer<T> change) {
-        await("the edit meets no other's write").atMost(PATIENCE).until(() -> {
+        Waits.eventually("the edit meets no other's write").until(() -> {
             try {
                 resource.edit(object -> {
                     change.accept(object);

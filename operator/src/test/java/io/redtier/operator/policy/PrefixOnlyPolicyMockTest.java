@@ -1,5 +1,6 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -188,7 +189,9 @@ class PrefixOnlyPolicyMockTest {
                     .withName("carts")
                     .delete();
 
-            assertThat(leaving.get(1, TimeUnit.MINUTES).getMetadata().getAnnotations())
+            assertThat(leaving.get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                            .getMetadata()
+                            .getAnnotations())
                     .containsKey("redtier.io/password-rotated-at");
         }
     }

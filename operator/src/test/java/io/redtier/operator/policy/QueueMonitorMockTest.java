@@ -1,8 +1,8 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -130,7 +130,7 @@ class QueueMonitorMockTest {
                 .tag("namespace", namespace)
                 .gauge();
         double before = age.value();
-        await().atMost(Duration.ofSeconds(60)).until(() -> age.value() >= before + 2);
+        eventually().until(() -> age.value(), seen -> seen >= before + 2);
         assertThat(Serialization.asJson(policy().get())).isEqualTo(settled);
 
         policy().delete();
@@ -204,9 +204,7 @@ class QueueMonitorMockTest {
         });
 
         String request = request("retry-all", "");
-        await().pollInterval(Duration.ofMillis(10))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> !runs.isEmpty());
+        eventually().pollInterval(Duration.ofMillis(10)).until(() -> !runs.isEmpty());
         world.restartOperator(() -> world.eventually(
                 "the retried jobs die again",
                 () -> assertThat(mails.stats().dead()).isEqualTo(3100)));

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -56,11 +56,8 @@ class RestoredPolicyMockTest {
         Secret withOutdatedEntry = Serialization.clone(binding);
         withOutdatedEntry.getData().put("outdated", "eA==");
         restore(withOutdatedEntry);
-        // The operator looks for bindings without policies every second.
-        await("the binding stays")
-                .during(Duration.ofMillis(1500))
-                .atMost(Duration.ofSeconds(10))
-                .until(() -> current.get() != null);
+        throughout(Duration.ofMillis(1500), () -> world.bindingChecks(NAMESPACE), () -> assertThat(current.get())
+                .isNotNull());
         restore(user);
         restore(document);
         applyPolicy();

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Generations;
@@ -72,8 +72,7 @@ class RunningInstanceIT {
                     .bindingDirectory(directory.resolve("binding"))
                     .commandTimeout(Duration.ofSeconds(10))
                     .build()) {
-                await("the limit rejects")
-                        .atMost(Duration.ofSeconds(30))
+                eventually("the limit rejects")
                         .until(() -> !redtier.limiter().check(REQUEST).allowed());
 
                 PolicyDocument empty = next(document(clusters, Map.of()), first);
@@ -96,9 +95,8 @@ class RunningInstanceIT {
     }
 
     private static void awaitInForce(Redtier redtier, PolicyDocument document) {
-        await("generation " + document.generation() + " is in force")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> redtier.generation() == document.generation());
+        eventually("generation " + document.generation() + " is in force")
+                .until(() -> redtier.generation(), seen -> seen == document.generation());
     }
 
     private static RedisDocumentSync mirror() {

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -45,7 +45,6 @@ import redis.clients.jedis.exceptions.JedisException;
 class ShardedPolicyIT {
 
     private static final String NAMESPACE = "sharded-policies";
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     EmbeddedCluster kubernetes;
 
@@ -90,8 +89,7 @@ class ShardedPolicyIT {
                 """);
         policy("1h");
         limits();
-        await("the document is published")
-                .atMost(PATIENCE)
+        eventually("the document is published")
                 .until(() -> published() != null
                         && published().contains("per-ip")
                         && published().contains("products"));
@@ -100,8 +98,8 @@ class ShardedPolicyIT {
         assertThat(entry.mode()).isEqualTo(ClusterEntry.Mode.Cluster);
         assertThat(entry.endpoints()).containsExactly("shop.sharded-policies.svc:6379");
 
-        await("the document is in Redis").atMost(PATIENCE).untilAsserted(() -> assertThat(enforced())
-                .isEqualTo("ScaledToZero"));
+        eventually("the document is in Redis")
+                .untilAsserted(() -> assertThat(enforced()).isEqualTo("ScaledToZero"));
         // Not before: a kubelet would bring the user and its password later, this test does not.
         bind();
         assertIsolated();
@@ -117,9 +115,8 @@ class ShardedPolicyIT {
                 .bindingDirectory(directory)
                 .commandTimeout(Duration.ofSeconds(10))
                 .build()) {
-            await("an instance is connected")
-                    .atMost(PATIENCE)
-                    .until(() -> redtier.health().clusters().containsValue(true));
+            eventually("an instance is connected")
+                    .until(() -> redtier.health().clusters(), seen -> seen.containsValue(true));
             Cache<String> products = redtier.cache("products", String.class);
             for (int i = 0; i < 20; i++) {
                 String key = "product-" + i;
@@ -127,8 +124,7 @@ class ShardedPolicyIT {
                 assertThat(products.get(key, id -> "not asked").value()).isEqualTo("value of " + key);
             }
 
-            await("replicas answer reads")
-                    .atMost(PATIENCE)
+            eventually("replicas answer reads")
                     .until(() -> products.get("product-1", id -> "not asked").isHit()
                             && meters.counter(
                                                     "redtier.redis.reads",
@@ -140,9 +136,8 @@ class ShardedPolicyIT {
                                     > 0);
 
             policy("5m");
-            await("the instance has loaded the change")
-                    .atMost(PATIENCE)
-                    .until(() -> redtier.generation() > document.generation());
+            eventually("the instance has loaded the change")
+                    .until(() -> redtier.generation(), seen -> seen > document.generation());
         }
         failOver();
         assertIsolated();
@@ -159,8 +154,7 @@ class ShardedPolicyIT {
                 .inNamespace(NAMESPACE)
                 .withName("shop")
                 .delete();
-        await("nothing of it is left")
-                .atMost(PATIENCE)
+        eventually("nothing of it is left")
                 .until(() -> published() == null
                         && kubernetes
                                 .client()
@@ -186,8 +180,7 @@ class ShardedPolicyIT {
     }
 
     private void assertIsolated() {
-        await("every node lets the workload do what it must and nothing else")
-                .atMost(PATIENCE)
+        eventually("every node lets the workload do what it must and nothing else")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(() -> {
                     try (ShardedIsolation isolation = new ShardedIsolation(
@@ -206,8 +199,7 @@ class ShardedPolicyIT {
                 .findFirst()
                 .orElseThrow();
         kubernetes.processes(NAMESPACE, killed.getPod()).forEach(ProcessHandle::destroyForcibly);
-        await(killed.getPod() + " is a replica, and all are ready")
-                .atMost(PATIENCE)
+        eventually(killed.getPod() + " is a replica, and all are ready")
                 .untilAsserted(() -> assertThat(cluster().getStatus().getNodes())
                         .allMatch(node -> Boolean.TRUE.equals(node.getReady()))
                         .filteredOn(node -> node.getPod().equals(killed.getPod()))

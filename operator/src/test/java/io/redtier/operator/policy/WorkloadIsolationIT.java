@@ -2,7 +2,6 @@ package io.redtier.operator.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,8 +19,8 @@ import io.redtier.operator.ChartRights;
 import io.redtier.operator.EmbeddedClusterResource;
 import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +35,6 @@ import redis.clients.jedis.exceptions.JedisException;
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
 class WorkloadIsolationIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     EmbeddedCluster kubernetes;
 
@@ -255,9 +252,6 @@ class WorkloadIsolationIT {
     }
 
     private static void eventually(String what, ThrowingRunnable assertion) {
-        await(what)
-                .atMost(PATIENCE)
-                .ignoreExceptionsInstanceOf(JedisException.class)
-                .untilAsserted(assertion);
+        Waits.eventually(what).ignoreExceptionsInstanceOf(JedisException.class).untilAsserted(assertion);
     }
 }

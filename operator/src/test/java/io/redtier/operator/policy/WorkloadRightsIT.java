@@ -1,7 +1,8 @@
 package io.redtier.operator.policy;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
@@ -12,7 +13,6 @@ import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.RedisProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ class WorkloadRightsIT {
                 Thread thread =
                         new Thread(() -> subscriber.subscribe(listener, "redtier:policies:{shop/deployment/catalog}"));
                 thread.start();
-                await("subscribed").atMost(Duration.ofSeconds(30)).until(listener::isSubscribed);
+                eventually("subscribed").until(listener::isSubscribed);
                 jedis.set("catalog:1", "x");
 
                 redis.define(
@@ -106,7 +106,7 @@ class WorkloadRightsIT {
 
                 jedis.set("books:1", "x");
                 jedis.publish("redtier:policies:{shop/deployment/catalog}", "hello");
-                assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("hello");
+                assertThat(heard.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("hello");
                 listener.unsubscribe();
                 thread.join();
             }

@@ -8,11 +8,11 @@ import static io.redtier.operator.usage.Usages.PRODUCTS;
 import static io.redtier.operator.usage.Usages.REPORTS;
 import static io.redtier.operator.usage.Usages.SHOP;
 import static io.redtier.operator.usage.Usages.START;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.testredis.NeedsServers;
@@ -122,7 +122,7 @@ class NodeSamplerIT {
     void isNotMisledByKeysOfOneSlotInClusterMode() throws InterruptedException {
         start(ServerLine.VALKEY_8_0, "--cluster-enabled", "yes");
         redis.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
-        await().atMost(Duration.ofMinutes(1)).until(() -> redis.clusterInfo().contains("cluster_state:ok"));
+        eventually().until(() -> redis.clusterInfo(), seen -> seen.contains("cluster_state:ok"));
         long jobs = fill("ads:queue:{jobs}:job:", 50_000, 1, "none");
         try (var pipeline = redis.pipelined()) {
             for (int i = 0; i < 50_000; i++) {
@@ -148,7 +148,7 @@ class NodeSamplerIT {
     void aFormerPrimaryInClusterModeIsNotMistakenForAnEmptyShard(@TempDir Path other) throws InterruptedException {
         start(ServerLine.REDIS_7_0, "--cluster-enabled", "yes");
         redis.sendCommand(Protocol.Command.CLUSTER, "ADDSLOTSRANGE", "0", "16383");
-        await().atMost(Duration.ofMinutes(1)).until(() -> redis.clusterInfo().contains("cluster_state:ok"));
+        eventually().until(() -> redis.clusterInfo(), seen -> seen.contains("cluster_state:ok"));
         fill("ads:banners:{1}", 100, 1, "ttl");
         assertThat(round().of(BANNERS).keys()).isEqualTo(100);
 
@@ -161,8 +161,7 @@ class NodeSamplerIT {
             redis.configSet("cluster-announce-ip", server.host());
             next.configSet("cluster-announce-ip", successor.host());
             redis.clusterMeet(successor.host(), 6379);
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> redis.info("replication").contains("role:slave"));
+            eventually().until(() -> redis.info("replication"), seen -> seen.contains("role:slave"));
 
             assertThatThrownBy(this::round).isInstanceOf(JedisException.class).hasMessageContaining("primary");
         }

@@ -1,7 +1,7 @@
 package io.redtier.operator.webhook;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,7 +17,6 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +114,7 @@ class CronJobMockTest {
                 settings);
         server = new WebhookServer(route, settings, "127.0.0.1");
         server.start(new StartupEvent());
-        await().atMost(Duration.ofSeconds(60)).until(() -> server.problem().isEmpty());
+        eventually().until(() -> server.problem().isEmpty());
     }
 
     private void policy(String target) {

@@ -1,14 +1,13 @@
 package io.redtier.operator.webhook;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,7 @@ class JobOwnersTest {
             var unusedNamespace = owners.find("caller", request("other", "job"));
             var unusedCaller = owners.find("other", request("busy", "job-49"));
 
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(started).hasValue(6 + 1 + 1));
+            eventually().untilAsserted(() -> assertThat(started).hasValue(6 + 1 + 1));
             assertThat(owners.find("caller", request("busy", "not/a/name"))).isCompletedWithValue(JobOwner.NONE);
         } finally {
             apiServer.complete(null);

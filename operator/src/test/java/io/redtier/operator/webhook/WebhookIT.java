@@ -1,7 +1,7 @@
 package io.redtier.operator.webhook;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Event;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @QuarkusTestResource(EmbeddedClusterResource.class)
 class WebhookIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String HELLO =
             "{\"containers\": [{\"name\": \"hello\", \"ports\": [{\"name\": \"http\", \"containerPort\": 8080}]}]}";
     private static final String NAMESPACE = "webhook";
@@ -44,21 +43,18 @@ class WebhookIT {
 
     @Test
     void answersWhileAllEventLoopsOfTheOperatorAreHeldUp() throws Exception {
-        await("it is ready").atMost(PATIENCE).until(() -> server.problem().isEmpty());
+        eventually("it is ready").until(() -> server.problem().isEmpty());
         ApiServerMock api = new ApiServerMock(webhook.port(), webhook.certificate());
         api.review("/inject", "true", HELLO);
         CountDownLatch end = new CountDownLatch(1);
         ((VertxInternal) vertx).getEventLoopGroup().forEach(loop -> loop.execute(() -> awaitQuietly(end)));
         try {
             // A stall of the machine delays one review; a dependency on the event loops would delay all of them.
-            await("a review is answered promptly")
-                    .atMost(PATIENCE)
-                    .pollDelay(Duration.ZERO)
-                    .until(() -> {
-                        long begin = System.nanoTime();
-                        assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
-                        return Duration.ofNanos(System.nanoTime() - begin).compareTo(Duration.ofSeconds(1)) < 0;
-                    });
+            eventually("a review is answered promptly").pollDelay(Duration.ZERO).until(() -> {
+                long begin = System.nanoTime();
+                assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
+                return Duration.ofNanos(System.nanoTime() - begin).compareTo(Duration.ofSeconds(1)) < 0;
+            });
         } finally {
             end.countDown();
         }
@@ -80,7 +76,7 @@ class WebhookIT {
         try {
             configure(NOBODY);
             deployment("required");
-            await("it is told").atMost(PATIENCE).untilAsserted(() -> assertThat(
+            eventually("it is told").untilAsserted(() -> assertThat(
                             client.v1().events().inNamespace(NAMESPACE).list().getItems())
                     .filteredOn(event -> event.getReason().equals("FailedCreate"))
                     .extracting(Event::getMessage)
@@ -96,9 +92,9 @@ class WebhookIT {
                     .withName("hello")
                     .rolling()
                     .restart();
-            await("it is made").atMost(PATIENCE).untilAsserted(() -> assertThat(pods())
-                    .isNotEmpty()
-                    .allSatisfy(pod -> assertThat(pod.getSpec().getInitContainers())
+            eventually("it is made")
+                    .untilAsserted(() -> assertThat(pods()).isNotEmpty().allSatisfy(pod -> assertThat(
+                                    pod.getSpec().getInitContainers())
                             .extracting(Container::getName)
                             .containsExactly("redtier")));
         } finally {

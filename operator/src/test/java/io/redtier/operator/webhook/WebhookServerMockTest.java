@@ -1,8 +1,8 @@
 package io.redtier.operator.webhook;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -21,7 +21,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
 /** The webhook as API servers see it. */
 class WebhookServerMockTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String HELLO =
             "{\"containers\": [{\"name\": \"hello\", \"ports\": [{\"name\": \"http\", \"containerPort\": 8080}]}]}";
 
@@ -89,7 +87,7 @@ class WebhookServerMockTest {
 
     private void start() {
         server.start(new StartupEvent());
-        await("it is ready").atMost(PATIENCE).until(() -> server.problem().isEmpty());
+        eventually("it is ready").until(() -> server.problem().isEmpty());
     }
 
     @Test
@@ -97,13 +95,12 @@ class WebhookServerMockTest {
         held = new CountDownLatch(1);
         server.start(new StartupEvent());
         WebhookReadiness readiness = new WebhookReadiness(server);
-        await("it asks itself").atMost(PATIENCE).until(() -> asked);
+        eventually("it asks itself").until(() -> asked);
         assertThat(readiness.call().getStatus()).isEqualTo(HealthCheckResponse.Status.DOWN);
 
         held.countDown();
-        await("it is ready")
-                .atMost(PATIENCE)
-                .until(() -> readiness.call().getStatus() == HealthCheckResponse.Status.UP);
+        eventually("it is ready")
+                .until(() -> readiness.call().getStatus(), seen -> seen == HealthCheckResponse.Status.UP);
         assertThat(new ApiServerMock(port, certificate).review("/inject", "true", HELLO))
                 .contains("\"allowed\":true", "\"patch\"");
     }
@@ -142,16 +139,17 @@ class WebhookServerMockTest {
         start();
         ServerCertificate next = WebhookFiles.newCertificate();
         files.write(next, certificate);
-        await("it notices").atMost(PATIENCE).until(() -> server.hasTrouble());
+        eventually("it notices").until(() -> server.hasTrouble());
         assertThat(server.problem()).as("it still answers").isEmpty();
         assertThat(new ApiServerMock(port, certificate).review("/inject", "true", HELLO))
                 .contains("\"patch\"");
 
         files.write(next, next);
-        await("it serves with the new one").atMost(PATIENCE).ignoreExceptions().until(() -> new ApiServerMock(
-                        port, next)
-                .review("/inject", "true", HELLO)
-                .contains("\"patch\""));
+        eventually("it serves with the new one")
+                .ignoreExceptions()
+                .until(
+                        () -> new ApiServerMock(port, next).review("/inject", "true", HELLO),
+                        seen -> seen.contains("\"patch\""));
     }
 
     @Test
@@ -159,13 +157,13 @@ class WebhookServerMockTest {
         Files.delete(files.folder().resolve("tls.crt"));
         server.start(new StartupEvent());
         WebhookReadiness readiness = new WebhookReadiness(server);
-        await("it has looked").atMost(PATIENCE).untilAsserted(() -> assertThat(
+        eventually("it has looked").untilAsserted(() -> assertThat(
                         readiness.call().getData().orElseThrow().get("problem").toString())
                 .contains("tls.crt"));
         assertThat(readiness.call().getStatus()).isEqualTo(HealthCheckResponse.Status.DOWN);
 
         files.write(certificate, certificate);
-        await("it comes").atMost(PATIENCE).until(() -> readiness.call().getStatus() == HealthCheckResponse.Status.UP);
+        eventually("it comes").until(() -> readiness.call().getStatus(), seen -> seen == HealthCheckResponse.Status.UP);
     }
 
     @Test
@@ -199,11 +197,11 @@ class WebhookServerMockTest {
                         .write("Host: x\r\nContent-Length: 2097152\r\n\r\n{".getBytes(StandardCharsets.UTF_8));
                 new Thread(() -> replies.add(status(socket))).start();
             }
-            await().atMost(PATIENCE).until(() -> !replies.isEmpty());
+            eventually().until(() -> !replies.isEmpty());
             assertThat(replies).startsWith("HTTP/1.1 429");
 
             assertThat(api.review("/inject", "true", HELLO)).contains("\"patch\"");
-            await("a connection is closed").atMost(PATIENCE).until(() -> replies.contains(""));
+            eventually("a connection is closed").until(() -> replies.contains(""));
         } finally {
             for (Socket socket : stalled) {
                 socket.close();

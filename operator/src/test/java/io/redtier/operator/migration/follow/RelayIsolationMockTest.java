@@ -1,8 +1,8 @@
 package io.redtier.operator.migration.follow;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -79,7 +79,8 @@ class RelayIsolationMockTest {
         wanted.getMetadata().setNamespace(namespace);
         wanted.getMetadata().setUid(null);
         wanted.getSpec().setSentinel(null);
-        cluster = await().ignoreException(KubernetesClientException.class)
+        cluster = eventually()
+                .ignoreException(KubernetesClientException.class)
                 .until(() -> client.resource(wanted).create(), created -> true);
         cluster.getSpec().setSource(new SourceSpec());
     }

@@ -1,7 +1,7 @@
 package io.redtier.operator.migration.follow;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.CipherSuite;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -18,7 +18,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
@@ -45,8 +44,7 @@ class RelayTlsSettingsIT {
             }
             Process relay = start(cluster, source.getLocalPort(), port);
             try {
-                await("the relay accepts the cipher suite")
-                        .atMost(Duration.ofMinutes(2))
+                eventually("the relay accepts the cipher suite")
                         .until(() -> connects(port, CipherSuite.TLS_AES_256_GCM_SHA384));
 
                 assertThat(CipherSuite.values())

@@ -1,7 +1,7 @@
 package io.redtier.operator.migration.follow;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -54,13 +54,11 @@ class ResyncApprovalIT {
                     Jedis copy = node.connect()) {
                 source.set("key", "value");
                 copy.replicaof(node.host(), PORT);
-                await("the copy is complete")
-                        .atMost(PATIENCE)
-                        .until(() -> apply(node, full).shards().get(0).lagMillis() >= 0);
+                eventually("the copy is complete")
+                        .until(() -> apply(node, full).shards().get(0).lagMillis(), seen -> seen >= 0);
 
                 full.close();
-                StatusCondition request = await("the relay asks for an approval")
-                        .atMost(PATIENCE)
+                StatusCondition request = eventually("the relay asks for an approval")
                         .until(
                                 () -> CopyProgress.of(
                                                 cluster,
@@ -75,10 +73,9 @@ class ResyncApprovalIT {
                 plugin.approve(ApprovalKind.ReplaceCopy, ApprovalCase.ofCondition(cluster, () -> Optional.of(request)));
                 apply(node, empty);
 
-                await("the copy is replaced")
-                        .atMost(PATIENCE)
+                eventually("the copy is replaced")
                         .ignoreExceptionsInstanceOf(JedisDataException.class)
-                        .until(() -> copy.dbSize() == 0);
+                        .until(() -> copy.dbSize(), seen -> seen == 0);
             }
         }
     }

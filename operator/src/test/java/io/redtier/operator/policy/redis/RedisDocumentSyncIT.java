@@ -1,7 +1,8 @@
 package io.redtier.operator.policy.redis;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Generations;
@@ -89,10 +90,10 @@ class RedisDocumentSyncIT {
         try (Jedis subscriber = redis.connect()) {
             Thread thread = new Thread(() -> subscriber.subscribe(listener, KEY));
             thread.start();
-            await("subscribed").atMost(Duration.ofSeconds(30)).until(listener::isSubscribed);
+            eventually("subscribed").until(listener::isSubscribed);
 
             assertThat(publish(route())).isEmpty();
-            assertThat(heard.poll(30, TimeUnit.SECONDS)).isEqualTo("4");
+            assertThat(heard.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("4");
             assertThat(stored()).isEqualTo(JSON);
 
             long writes = writes();
@@ -147,13 +148,11 @@ class RedisDocumentSyncIT {
     void saysWhatKeepsItFromWritingAndTriesAgainAfterThePause() {
         try (RedisProcess replica = RedisProcess.withPassword(
                 directory, PASSWORD, "--replicaof", redis.host() + " 6379", "--masterauth", PASSWORD)) {
-            await("the replica has loaded what its primary sent")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> {
-                        try (Jedis jedis = replica.connect()) {
-                            return jedis.info("replication").contains("master_link_status:up");
-                        }
-                    });
+            eventually("the replica has loaded what its primary sent").until(() -> {
+                try (Jedis jedis = replica.connect()) {
+                    return jedis.info("replication").contains("master_link_status:up");
+                }
+            });
             publish(Map.of(SHOP, new ClusterEndpoint(List.of(replica.host()), List.of(), PASSWORD, Transport.PLAIN)));
             assertThat(problems.get(SHOP)).contains(replica.host()).contains("READONLY");
         }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.config;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.compiler.directives.DirectiveNames;
 import io.redtier.compiler.directives.RefusedDirectives;
@@ -10,7 +10,6 @@ import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +54,7 @@ class DirectivesIT {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
-        redis = await("Redis answers")
-                .atMost(Duration.ofSeconds(60))
+        redis = eventually("Redis answers")
                 .ignoreException(JedisConnectionException.class)
                 .until(
                         () -> {

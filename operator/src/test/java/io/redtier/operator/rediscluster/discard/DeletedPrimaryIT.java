@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.discard;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -120,7 +120,7 @@ class DeletedPrimaryIT {
         redis.get(OLD).replicaofNoOne();
         follow(NEW, OLD);
         redis.get(OLD).set("replicated", "1");
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(redis.get(NEW).info())
+        eventually().untilAsserted(() -> assertThat(redis.get(NEW).info())
                 .contains("db0:keys=1", "aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
         observe(State.UP);
     }
@@ -136,13 +136,13 @@ class DeletedPrimaryIT {
 
     private void start(String pod) {
         pods.start(pod);
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+        eventually().ignoreExceptions().untilAsserted(() -> {
             Jedis jedis = new Jedis(pods.ip(pod), 6379, (int) TIMEOUT.toMillis());
             jedis.auth(LocalPods.PASSWORD);
             jedis.configSet(Map.of("repl-diskless-sync-delay", "0", "repl-ping-replica-period", "3600"));
             redis.put(pod, jedis);
         });
-        await().atMost(TIMEOUT).until(() -> redis.get(pod).info().contains("\nloading:0"));
+        eventually().until(() -> redis.get(pod).info(), seen -> seen.contains("\nloading:0"));
     }
 
     private void overwrite() {
@@ -154,7 +154,7 @@ class DeletedPrimaryIT {
 
     private void follow(String replica, String primary) {
         redis.get(replica).replicaof(pods.ip(primary), 6379);
-        await().atMost(TIMEOUT).until(() -> view(replica, State.UP).data().linkUp());
+        eventually().until(() -> view(replica, State.UP).data().linkUp());
     }
 
     private void observe(State old) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.discard;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -50,8 +50,9 @@ class DiscardedWritesIT {
         follow(successor, "shop-0");
         observe(true);
         write(old, 7);
-        await().until(() ->
-                successor.dbSize() == 7 && data(successor).offset() == data(old).offset());
+        eventually()
+                .until(() -> successor.dbSize() == 7
+                        && data(successor).offset() == data(old).offset());
         observe(true);
     }
 
@@ -124,7 +125,7 @@ class DiscardedWritesIT {
     @Test
     void ignoresHelloMessagesAndWritesThatWereReplicated() {
         write(old, 3);
-        await().until(() -> successor.dbSize() == 10);
+        eventually().until(() -> successor.dbSize(), seen -> seen == 10);
         observe(false);
         successor.replicaofNoOne();
         write(successor, 20);
@@ -142,7 +143,7 @@ class DiscardedWritesIT {
     @Test
     void ignoresASwitchover() {
         write(old, 3);
-        await().until(() -> successor.dbSize() == 10);
+        eventually().until(() -> successor.dbSize(), seen -> seen == 10);
         successor.replicaofNoOne();
         write(successor, 20);
 
@@ -197,7 +198,7 @@ class DiscardedWritesIT {
         promoteAfterUnobservedWrites();
         long offset = data(old).offset();
         old.configSet("repl-ping-replica-period", "5");
-        await().atMost(Duration.ofSeconds(30)).until(() -> data(old).offset() > offset);
+        eventually().until(() -> data(old).offset(), seen -> seen > offset);
         old.replicaof(pods.freeAddress(), 6379);
         observe(true);
 
@@ -233,7 +234,7 @@ class DiscardedWritesIT {
 
     private void promoteAfterUnobservedWrites() {
         write(old, 3);
-        await().until(() -> successor.dbSize() == 10);
+        eventually().until(() -> successor.dbSize(), seen -> seen == 10);
         successor.replicaofNoOne();
     }
 
@@ -245,7 +246,7 @@ class DiscardedWritesIT {
 
     private void follow(Jedis node, String pod) {
         node.replicaof(pods.ip(pod), 6379);
-        await().atMost(Duration.ofSeconds(30)).until(() -> data(node).linkUp());
+        eventually().until(() -> data(node).linkUp());
     }
 
     private void observe(boolean oldAnswers) {
@@ -272,7 +273,7 @@ class DiscardedWritesIT {
     }
 
     private Jedis connect(String pod) {
-        return await().atMost(Duration.ofSeconds(30))
+        return eventually()
                 .ignoreExceptions()
                 .until(
                         () -> {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.exporter;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -102,7 +102,7 @@ class PodMonitorsMockTest {
     }
 
     private void awaitWritten(RedisCluster wanted) {
-        await("the PodMonitor is written").atMost(Duration.ofMinutes(1)).until(() -> {
+        eventually("the PodMonitor is written").until(() -> {
             clock.advance(EVERY.plusSeconds(1));
             return monitors.apply(wanted, client).isEmpty();
         });

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.model;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -38,7 +38,7 @@ class OwnedUpdateMockTest {
         ConfigMap owner = client.resource(map("deleted-owner", "")).create();
         ConfigMap observed = client.resource(owned(owner, "before")).serverSideApply();
         client.resource(owner).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-        await().until(() -> client.resource(owner).get() == null);
+        eventually().until(() -> client.resource(owner).get() == null);
 
         ConfigMap orphan = update(observed, owned(owner, "after"));
         update(orphan, owned(owner, "after"));

@@ -1,21 +1,18 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /** Makes a real Redis leave a hole in its append-only file, by the short write that a full volume causes. */
 final class AofHoles {
-
-    static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int LIMIT = 100_000;
 
@@ -71,10 +68,10 @@ final class AofHoles {
     }
 
     static void awaitExit(LocalPods pods, String pod) {
-        await(pod + " exits").atMost(PATIENCE).until(() -> !pods.isRunning(pod));
+        eventually(pod + " exits").until(() -> !pods.isRunning(pod));
     }
 
     static void awaitPersistence(Jedis jedis, String field) {
-        await(field).atMost(PATIENCE).until(() -> jedis.info("persistence").contains(field));
+        eventually(field).until(() -> jedis.info("persistence"), seen -> seen.contains(field));
     }
 }

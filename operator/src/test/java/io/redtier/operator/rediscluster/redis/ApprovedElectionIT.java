@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -18,6 +17,7 @@ import io.redtier.operator.rediscluster.sentinel.Planner;
 import io.redtier.operator.rediscluster.sentinel.TopologyHealth;
 import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -185,8 +185,7 @@ class ApprovedElectionIT {
     }
 
     private static ConditionFactory eventually(String what) {
-        return await(what)
-                .atMost(Duration.ofSeconds(90))
+        return Waits.eventually(what)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptionsInstanceOf(JedisException.class);
     }

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -34,7 +34,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** A Redis that lives and can't do all that it is there for: probes leave it alone, and the operator knows why. */
 class BusyNodeIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String NODE = "shop-0";
 
     private final RedisCluster cluster = Specs.standalone();
@@ -56,7 +55,7 @@ class BusyNodeIT {
     void start() throws Exception {
         pods = new LocalPods(directory, cluster);
         pods.start(NODE);
-        await("it answers").atMost(PATIENCE).until(() -> look(observer).isUp());
+        eventually("it answers").until(() -> look(observer).isUp());
         assertThat(pods.probe(NODE, "ready", "redis")).isZero();
     }
 
@@ -76,7 +75,7 @@ class BusyNodeIT {
         try {
             try (Jedis person = connections.redis(pods.ip(NODE), credentials)) {
                 person.configSet("maxclients", "6");
-                await("nobody else gets in").atMost(PATIENCE).until(() -> {
+                eventually("nobody else gets in").until(() -> {
                     try {
                         Jedis client = new Jedis(pods.ip(NODE), 6379, 20_000);
                         clients.add(client);
@@ -116,12 +115,12 @@ class BusyNodeIT {
         try (Jedis admin = connections.redis(pods.ip(NODE), credentials)) {
             // As a failover does.
             admin.clientKill(ClientKillParams.clientKillParams().type(ClientType.NORMAL));
-            await("the pod opens its connection again").atMost(PATIENCE).until(() -> {
+            eventually("the pod opens its connection again").until(() -> {
                 pods.probe(NODE, "ready", "redis");
                 return admin.clientList().lines().anyMatch(line -> line.matches(".* cmd=config.get user=default .*"));
             });
             admin.configSet("maxclients", "6");
-            await("clients hold all connections").atMost(PATIENCE).until(() -> {
+            eventually("clients hold all connections").until(() -> {
                 try {
                     clients.add(connections.redis(pods.ip(NODE), credentials));
                     return false;
@@ -135,7 +134,7 @@ class BusyNodeIT {
             cluster.getSpec().setConfig(Map.of("maxclients", "100"));
             pods.tellAddresses();
 
-            await("the operator connects").atMost(PATIENCE).until(() -> {
+            eventually("the operator connects").until(() -> {
                 pods.probe(NODE, "ready", "redis");
                 return look(observer).isUp();
             });
@@ -177,8 +176,7 @@ class BusyNodeIT {
         try (Jedis person = connections.redis(pods.ip(NODE), credentials)) {
             person.configSet("busy-reply-threshold", "100");
             CompletableFuture<Void> script = runForEver();
-            await("it says that it is busy").atMost(PATIENCE).until(() -> reason(look(observer))
-                    .equals("ScriptRunning"));
+            eventually("it says that it is busy").until(() -> reason(look(observer)), "ScriptRunning"::equals);
             assertThat(pods.probe(NODE, "live", "redis", impatient)).isZero();
             person.scriptKill();
             script.join();
@@ -187,8 +185,8 @@ class BusyNodeIT {
             Files.createDirectories(
                     directory.resolve("data-" + NODE).resolve("dump.rdb").resolve("in-the-way"));
             person.bgsave();
-            await("it takes no writes").atMost(PATIENCE).untilAsserted(() -> assertThat(reason(look(observer)))
-                    .isEqualTo("DiskWritesFailing"));
+            eventually("it takes no writes")
+                    .untilAsserted(() -> assertThat(reason(look(observer))).isEqualTo("DiskWritesFailing"));
             assertThat(pods.probe(NODE, "live", "redis", impatient)).isZero();
 
             pods.signal(NODE, "STOP");
@@ -203,7 +201,7 @@ class BusyNodeIT {
 
             person.configSet("busy-reply-threshold", "0"); // it never says so
             CompletableFuture<?> unused = runForEver();
-            await("it says nothing").atMost(PATIENCE).until(() -> isSilent());
+            eventually("it says nothing").until(() -> isSilent());
             Map<String, String> unanswered = Map.of("REDTIER_SILENCE_LIMIT", "1", LocalPods.REPLY_SECONDS, "2");
             assertThat(List.of(
                             pods.probe(NODE, "live", "redis", unanswered),
@@ -257,15 +255,14 @@ class BusyNodeIT {
 
         script.join();
         pods.restartContainer(NODE);
-        await("it answers").atMost(PATIENCE).until(() -> look(observer).isUp());
+        eventually("it answers").until(() -> look(observer).isUp());
         try (Jedis person = connections.redis(pods.ip(NODE), credentials)) {
             assertThat(person.exists("a")).as("what the script wrote").isFalse();
         }
     }
 
     private void awaitBusy() {
-        await("it says that it is busy").atMost(PATIENCE).until(() -> reason(look(observer))
-                .equals("ScriptRunning"));
+        eventually("it says that it is busy").until(() -> reason(look(observer)), "ScriptRunning"::equals);
     }
 
     private CompletableFuture<Void> run(String user, Consumer<Jedis> script) {
@@ -286,7 +283,7 @@ class BusyNodeIT {
         assertThat(pods.probe(NODE, "live", "redis")).isZero();
         pods.kill(NODE);
         pods.restartContainer(NODE);
-        await("it answers").atMost(PATIENCE).until(() -> look(observer).isUp());
+        eventually("it answers").until(() -> look(observer).isUp());
 
         pods.signal(NODE, "STOP");
         assertThat(pods.probe(NODE, "live", "redis", Map.of("REDTIER_SILENCE_LIMIT", "1")))
@@ -302,7 +299,7 @@ class BusyNodeIT {
 
         pods.kill(NODE);
         pods.restartContainer(NODE);
-        await("it answers").atMost(PATIENCE).until(() -> look(observer).isUp());
+        eventually("it answers").until(() -> look(observer).isUp());
         pods.signal(NODE, "STOP");
         assertThat(pods.probe(NODE, "ready", "redis", trusting))
                 .as("what an earlier start said")

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.ClientUser;
@@ -150,8 +150,7 @@ class ClientCommandsIT {
 
     private Jedis start(String pod) {
         pods.start(pod);
-        return await(pod + " answers")
-                .atMost(Duration.ofSeconds(60))
+        return eventually(pod + " answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(
                         () -> pod.equals(REDIS)

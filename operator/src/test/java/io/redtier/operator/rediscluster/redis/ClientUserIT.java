@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.ClientUser;
@@ -51,8 +51,7 @@ class ClientUserIT {
                 Optional.empty(),
                 Optional.of(LocalPods.USERS.internal()));
         Stream.of(REDIS, SENTINEL).forEach(pods::start);
-        await("both answer")
-                .atMost(Duration.ofSeconds(60))
+        eventually("both answer")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     connections.redis(pods.ip(REDIS), credentials).close();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -65,9 +65,8 @@ class ConnectionCacheIT {
             try (Jedis redis = connections.redis(pods.ip(REDIS), credentials)) {
                 assertThat(connected(redis)).hasSize(2);
                 observer.disconnect(credentials.clusterUid());
-                await("the observer is disconnected")
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> connected(redis).size() == 1);
+                eventually("the observer is disconnected")
+                        .until(() -> connected(redis).size(), seen -> seen == 1);
             }
         } finally {
             observer.stop();
@@ -75,7 +74,7 @@ class ConnectionCacheIT {
     }
 
     private void awaitBoth(LocalPods pods, ClusterCredentials credentials) {
-        await("both answer").atMost(Duration.ofSeconds(60)).until(() -> answer(look(pods, credentials)));
+        eventually("both answer").until(() -> answer(look(pods, credentials)));
     }
 
     private ClusterView look(LocalPods pods, ClusterCredentials credentials) {

@@ -1,9 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
-import static io.redtier.operator.rediscluster.redis.AofHoles.PATIENCE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -76,7 +75,7 @@ class DamagedAofIT {
         assertThat(observe().data().unsaved()).as("while Redis hangs").isTrue();
         pods.signal(POD, "CONT");
 
-        await("the file is rewritten").atMost(PATIENCE).until(() -> {
+        eventually("the file is rewritten").until(() -> {
             NodeView node = observe();
             observer.aofRewrites().startDue(List.of(node), credentials, any -> new RewriteRoom(Long.MAX_VALUE, 0));
             return !node.data().unsaved() && node.issue().isEmpty();
@@ -219,8 +218,7 @@ class DamagedAofIT {
     }
 
     private Jedis open() {
-        await("Redis has loaded its data")
-                .atMost(PATIENCE)
+        eventually("Redis has loaded its data")
                 .failFast(
                         () -> assertThat(pods.isRunning(POD)).as(pods.log(POD)).isTrue())
                 .ignoreExceptionsInstanceOf(JedisException.class)

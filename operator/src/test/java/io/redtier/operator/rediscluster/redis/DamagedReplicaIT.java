@@ -1,8 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
-import static io.redtier.operator.rediscluster.redis.AofHoles.PATIENCE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -95,8 +94,8 @@ class DamagedReplicaIT {
     }
 
     private static void awaitDamagedFilesDeleted(LocalPods pods, String pod) throws IOException {
-        await("the damaged files are deleted").atMost(PATIENCE).until(() -> pods.log(pod)
-                .contains("the damaged files are deleted"));
+        eventually("the damaged files are deleted")
+                .until(() -> pods.log(pod), seen -> seen.contains("the damaged files are deleted"));
         try (Stream<Path> files = Files.list(pods.volume(pod))) {
             assertThat(files).noneMatch(file -> file.getFileName().toString().startsWith("damaged-"));
         }

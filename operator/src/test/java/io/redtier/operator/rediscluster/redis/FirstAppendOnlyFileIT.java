@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -20,8 +20,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Redis refuses to end while it writes its first append-only file, and forgets that it was told to. */
 class FirstAppendOnlyFileIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final RedisCluster cluster = Specs.standalone();
@@ -82,8 +80,7 @@ class FirstAppendOnlyFileIT {
         fill(pods, "shop-1", 60);
         try (Jedis replica = connect(pods, "shop-0")) {
             replica.replicaof(pods.ip("shop-1"), 6379);
-            await("the first append-only file is being written")
-                    .atMost(PATIENCE)
+            eventually("the first append-only file is being written")
                     .until(() -> Files.exists(pods.volume("shop-0").resolve("appendonlydir/temp-appendonly.aof.incr"))
                             && replica.info("persistence").contains("aof_rewrite_in_progress:1"));
         }
@@ -99,8 +96,7 @@ class FirstAppendOnlyFileIT {
     }
 
     private Jedis connect(LocalPods pods, String pod) {
-        return await("Redis answers")
-                .atMost(PATIENCE)
+        return eventually("Redis answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> connections.redis(pods.ip(pod), credentials), jedis -> "PONG".equals(jedis.ping()));
     }

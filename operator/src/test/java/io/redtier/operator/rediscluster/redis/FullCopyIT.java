@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -23,8 +23,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Replicas may ask for whatever they need to copy a primary, by all ways that servers have for it. */
 class FullCopyIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Connections connections = new Connections(Duration.ofSeconds(10), Duration.ofSeconds(20));
 
@@ -51,11 +49,9 @@ class FullCopyIT {
 
                 replica.replicaof(pods.ip("shop-0"), 6379);
 
-                await("the replica has a full copy")
-                        .atMost(Duration.ofSeconds(20))
-                        .untilAsserted(() -> assertThat(replica.info("replication"))
-                                .as(pods.log("shop-1"))
-                                .contains("master_link_status:up"));
+                eventually("the replica has a full copy").untilAsserted(() -> assertThat(replica.info("replication"))
+                        .as(pods.log("shop-1"))
+                        .contains("master_link_status:up"));
                 assertThat(replica.get("order")).isEqualTo("42");
                 assertThat(pods.log("shop-1")).contains("RDB channel");
             }
@@ -101,8 +97,7 @@ class FullCopyIT {
     }
 
     private void awaitAnswers(LocalPods pods, String pod, ClusterCredentials credentials) {
-        await(pod + " answers")
-                .atMost(PATIENCE)
+        eventually(pod + " answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     connections.redis(pods.ip(pod), credentials).close();

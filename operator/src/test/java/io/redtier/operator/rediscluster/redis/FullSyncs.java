@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,8 +76,7 @@ final class FullSyncs {
     }
 
     static void until(String what, Callable<Boolean> holds) {
-        await(what)
-                .atMost(Duration.ofSeconds(90))
+        eventually(what)
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(holds);

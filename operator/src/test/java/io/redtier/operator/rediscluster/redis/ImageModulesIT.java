@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.ModuleSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,6 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /** Nodes have the modules that lie in their image, as when its entrypoint starts them. */
 class ImageModulesIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -104,7 +101,7 @@ class ImageModulesIT {
         cluster.getSpec().setModules(List.of(module("libjson")));
         try (LocalPods pods = new LocalPods(directory, cluster)) {
             pods.start("shop-0");
-            await("the container exits").atMost(PATIENCE).until(() -> !pods.isRunning("shop-0"));
+            eventually("the container exits").until(() -> !pods.isRunning("shop-0"));
             assertThat(pods.log("shop-0")).contains("the image has no module libjson (its modules: redisearch)");
         }
     }
@@ -132,8 +129,7 @@ class ImageModulesIT {
     }
 
     private static String modules(LocalPods pods, String pod) {
-        return await(pod + " answers")
-                .atMost(PATIENCE)
+        return eventually(pod + " answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(
                         () -> {

@@ -2,8 +2,8 @@ package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.operator.rediscluster.redis.FullSyncs.KEY;
 import static io.redtier.operator.rediscluster.redis.FullSyncs.until;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -16,7 +16,6 @@ import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,7 @@ class IncompletePrimaryIT {
     @Slow
     void whileTheOtherCopyIsMissingOnlyAnApprovalStartsIt() throws IOException {
         shards.pods.restartContainer(promoted);
-        await("the container exits").atMost(Duration.ofMinutes(3)).until(() -> !shards.pods.isRunning(promoted));
+        eventually("the container exits").until(() -> !shards.pods.isRunning(promoted));
         String log = shards.pods.log(promoted).strip();
         PluginApprovals.approveScript(directory, ApprovalKind.StartWithIncompleteFiles, shards.cluster, promoted, log);
 

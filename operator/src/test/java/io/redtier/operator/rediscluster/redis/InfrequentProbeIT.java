@@ -1,14 +1,13 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** The probes of pod templates from version 0.3.0 repeat a failed check themselves, and keep a connection to the primary. */
 class InfrequentProbeIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String NODE = "shop-0";
     private static final String REPLICA = "shop-1";
     private static final Map<String, String> ONE_CHECK = Map.of("REDTIER_RETRY_CENTISECONDS", "0");
@@ -115,7 +113,7 @@ class InfrequentProbeIT {
 
         redis.configResetStat();
         CompletableFuture<Integer> waiting = CompletableFuture.supplyAsync(() -> probe(NODE, MANY_CHECKS));
-        await("the probe has repeated its check").atMost(PATIENCE).until(() -> connections() >= 2);
+        eventually("the probe has repeated its check").until(() -> connections(), seen -> seen >= 2);
         redis.replicaofNoOne();
         assertThat(waiting.join()).isZero();
 
@@ -132,7 +130,7 @@ class InfrequentProbeIT {
 
     /** On an overloaded machine a reply can be late, and the probe then connects again. */
     private void awaitProbeWithoutNewConnectionToThePrimary() {
-        await("a probe uses the open connection").atMost(PATIENCE).untilAsserted(() -> {
+        eventually("a probe uses the open connection").untilAsserted(() -> {
             redis.configResetStat();
             assertReady(REPLICA);
             assertThat(connections()).isZero();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -10,7 +10,6 @@ import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -31,7 +30,6 @@ class Ipv6PodsIT {
     static final String NETWORK = "pods.network";
 
     private static final String PREFIX = "2001:db8::";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String IN_NAMESPACE = "PATH=$PATH:/usr/sbin; ip link set lo up || exit; for i in $(seq 20); do"
             + " ip address add " + PREFIX + "$i dev lo nodad || exit; done; exec \"$@\"";
 
@@ -134,14 +132,13 @@ class Ipv6PodsIT {
             awaitReady(shop.pods, "shop-sentinel-0", "sentinel");
             try (Jedis primary = shop.open(first)) {
                 primary.set("order", "42");
-                await().atMost(PATIENCE).until(() -> primary.waitReplicas(2, 1000) == 2);
+                eventually().until(() -> primary.waitReplicas(2, 1000), seen -> seen == 2);
             }
 
             shop.pods.kill(first);
             shop.pods.restartContainer(first);
 
-            await().atMost(PATIENCE.multipliedBy(2))
-                    .until(() -> !shop.untilHealthy().equals(first));
+            eventually().until(() -> shop.untilHealthy(), seen -> !seen.equals(first));
             try (Jedis former = shop.open(first)) {
                 assertThat(former.get("order")).isEqualTo("42");
                 assertThat(former.info("replication")).contains("master_host:" + PREFIX);
@@ -159,7 +156,7 @@ class Ipv6PodsIT {
             awaitReady(shop.pods, first, "redis");
 
             // The preStop hook finds the replica in INFO. The next pod has another address.
-            await().atMost(PATIENCE)
+            eventually()
                     .until(() -> shop.pods.run(first, "hand-over.sh") == 0
                             && !shop.owner("key-0").pod().equals(first));
             shop.pods.kill(first);
@@ -172,6 +169,6 @@ class Ipv6PodsIT {
     }
 
     private static void awaitReady(LocalPods pods, String pod, String component) {
-        await(pod + " is ready").atMost(PATIENCE).until(() -> pods.probe(pod, "ready", component) == 0);
+        eventually(pod + " is ready").until(() -> pods.probe(pod, "ready", component), seen -> seen == 0);
     }
 }

@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +28,9 @@ class IsolatedPrimaryIT {
     /** Longer than the fence takes. */
     private static final Duration LONG = Duration.ofSeconds(14);
 
+    /** The usual downAfter of these tests, within which the fence must close. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private static final List<String> MAJORITY = SENTINELS.subList(0, 2);
 
     private final RedisCluster cluster = Specs.sentinel();
@@ -90,7 +94,7 @@ class IsolatedPrimaryIT {
                 .until(this::mustRejectWrites);
 
         signal(MAJORITY, "CONT");
-        await("the sentinels confirm the primary").atMost(PATIENCE).until(this::acceptsWrites);
+        eventually("the sentinels confirm the primary").until(this::acceptsWrites);
         assertThat(client.configGet("min-replicas-*")).isEqualTo(ownSettings);
     }
 
@@ -116,7 +120,7 @@ class IsolatedPrimaryIT {
 
         cluster.getSpec().getSentinel().setFenceIsolatedPrimary(false);
         shop.pods.tellAddresses();
-        await("turned off").atMost(PATIENCE).until(this::acceptsWrites);
+        eventually("turned off").until(this::acceptsWrites);
     }
 
     @Test
@@ -128,6 +132,9 @@ class IsolatedPrimaryIT {
         shop.pods.kill(replica);
 
         await("without replica and operator").during(LONG).atMost(PATIENCE).until(this::mustAcceptWrites);
+
+        MAJORITY.forEach(shop.pods::kill);
+        await("the fence").atMost(PATIENCE).until(() -> !acceptsWrites());
     }
 
     @Test
@@ -152,8 +159,8 @@ class IsolatedPrimaryIT {
                 .until(this::mustRejectWrites);
 
         client.replicaof(shop.pods.ip(replica), 6379);
-        await("the fence is lifted").atMost(PATIENCE).until(() -> client.configGet(RedisConf.REPLICAS_TO_WRITE)
-                .containsValue("0"));
+        eventually("the fence is lifted")
+                .until(() -> client.configGet(RedisConf.REPLICAS_TO_WRITE), seen -> seen.containsValue("0"));
         client.replicaofNoOne();
         assertThat(acceptsWrites()).isTrue();
     }
@@ -177,14 +184,7 @@ class IsolatedPrimaryIT {
             successor.set("key", "after the failover");
         }
 
-        await("the successor keeps its writes")
-                .during(PATIENCE)
-                .atMost(PATIENCE.plus(LONG))
-                .untilAsserted(() -> {
-                    try (Jedis successor = shop.open(replica)) {
-                        assertThat(successor.get("key")).isEqualTo("after the failover");
-                    }
-                });
+        assertSuccessorKeepsItsWrites(PATIENCE);
         MAJORITY.forEach(shop.pods::start);
         assertThat(shop.untilHealthy()).isEqualTo(replica);
     }
@@ -197,7 +197,7 @@ class IsolatedPrimaryIT {
             sentinel.sendCommand(Protocol.Command.SENTINEL, "DEBUG", "INFO-PERIOD", "1000");
             successor.replicaofNoOne();
             successor.set("key", "after the failover");
-            await("the sentinel sees a second primary").atMost(PATIENCE).until(() -> seesSecondPrimary(sentinel));
+            eventually("the sentinel sees a second primary").until(() -> seesSecondPrimary(sentinel));
         }
         signal(List.of(replica), "STOP");
         MAJORITY.forEach(shop.pods::kill);
@@ -206,14 +206,15 @@ class IsolatedPrimaryIT {
 
         signal(List.of(replica), "CONT");
 
-        await("the successor keeps its writes")
-                .during(Duration.ofSeconds(4))
-                .atMost(LONG)
-                .untilAsserted(() -> {
-                    try (Jedis successor = shop.open(replica)) {
-                        assertThat(successor.get("key")).isEqualTo("after the failover");
-                    }
-                });
+        assertSuccessorKeepsItsWrites(Duration.ofSeconds(4));
+    }
+
+    private void assertSuccessorKeepsItsWrites(Duration window) {
+        throughout(window, () -> shop.helloMessages(primary), () -> {
+            try (Jedis successor = shop.open(replica)) {
+                assertThat(successor.get("key")).isEqualTo("after the failover");
+            }
+        });
     }
 
     private static boolean seesSecondPrimary(Jedis sentinel) {

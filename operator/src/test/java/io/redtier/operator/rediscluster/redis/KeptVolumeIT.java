@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -202,8 +202,7 @@ class KeptVolumeIT {
         pods.start("shop-1");
         with(jedis -> jedis.clusterMeet(pods.ip("shop-1"), 6379));
         String second = pods.ip("shop-1");
-        with(jedis -> await("they know each other")
-                .atMost(Duration.ofSeconds(60))
+        with(jedis -> eventually("they know each other")
                 .until(() -> jedis.clusterNodes().lines().count() == 2
                         && !jedis.clusterNodes().contains("handshake")));
         Path original = pods.volume(POD);
@@ -240,7 +239,7 @@ class KeptVolumeIT {
     private void assertRefused(RedisCluster cluster, String... words) throws IOException {
         Map<Path, String> before = files(pods.volume(POD));
         open(cluster, PersistenceMode.AppendOnly);
-        await("the container ends").atMost(Duration.ofSeconds(30)).until(() -> !pods.isRunning(POD));
+        eventually("the container ends").until(() -> !pods.isRunning(POD));
         assertThat(pods.log(POD).lines().reduce((first, second) -> second).orElse(""))
                 .as("the last line")
                 .contains(words);
@@ -280,8 +279,7 @@ class KeptVolumeIT {
     }
 
     private void awaitSnapshots() {
-        await("there is a snapshot, and no append-only file")
-                .atMost(Duration.ofSeconds(60))
+        eventually("there is a snapshot, and no append-only file")
                 .until(() -> !Files.exists(pods.volume(POD).resolve("appendonlydir"))
                         // The script renames the directory before it reconfigures Redis, and deletes it afterwards.
                         && !Files.exists(pods.volume(POD).resolve("appendonlydir.done"))
@@ -290,8 +288,7 @@ class KeptVolumeIT {
     }
 
     private void with(Consumer<Jedis> act) {
-        await("Redis answers")
-                .atMost(Duration.ofSeconds(60))
+        eventually("Redis answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis jedis = connections.redis(pods.ip(POD), credentials)) {

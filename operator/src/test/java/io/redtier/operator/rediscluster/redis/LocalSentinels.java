@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.execution.LiveConfigSync;
@@ -60,8 +60,7 @@ final class LocalSentinels implements AutoCloseable {
 
     /** Reconciles until the topology lacks nothing, and returns the name of the primary's pod. */
     String untilHealthy() {
-        await("every Redis node and sentinel has its role")
-                .atMost(Duration.ofSeconds(90))
+        eventually("every Redis node and sentinel has its role")
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(this::reconcile);
@@ -98,6 +97,13 @@ final class LocalSentinels implements AutoCloseable {
         }
     }
 
+    /** Counts the hello messages to a Redis node. Each sentinel that reaches it sends one every 2 s. */
+    long helloMessages(String pod) {
+        try (Jedis jedis = open(pod)) {
+            return Long.parseLong(jedis.info("commandstats").replaceAll("(?s).*cmdstat_publish:calls=(\\d+).*", "$1"));
+        }
+    }
+
     /** Queries all pods, as the operator does. */
     ClusterView observe() {
         return observer.observe(
@@ -119,8 +125,7 @@ final class LocalSentinels implements AutoCloseable {
 
     /** Makes a new sentinel monitor a primary, without querying any Redis node as the operator. */
     void monitor(String sentinel, String pod) {
-        await(sentinel + " monitors " + pod)
-                .atMost(Duration.ofSeconds(30))
+        eventually(sentinel + " monitors " + pod)
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis jedis = connections.sentinel(pods.ip(sentinel), credentials)) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -86,8 +86,7 @@ public final class LocalShards implements AutoCloseable {
     }
 
     public void untilHealthy() {
-        await("every node has its place")
-                .atMost(Duration.ofSeconds(90))
+        eventually("every node has its place")
                 .pollInterval(Duration.ofMillis(50))
                 // A node that has not heard of another yet refuses to name it; the operator tries again then, too.
                 // It also plans again if the nodes have held their own election since the plan was made.

@@ -1,8 +1,9 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static redis.clients.jedis.Protocol.Command.SENTINEL;
 
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -22,7 +23,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** A sentinel that is cut off from all other pods misses a failover, with the real scripts, Redis nodes and sentinels. */
 class LoneSentinelIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> MAJORITY = SENTINELS.subList(0, 2);
     private static final String LONE = SENTINELS.get(2);
 
@@ -43,8 +43,7 @@ class LoneSentinelIT {
             try (Jedis lone = shop.openSentinel(LONE)) {
                 cutOffAfterASecondPrimary(shop, lone, primary, replica);
                 failOver(shop, primary, replica);
-                await("the sentinel's waiting time has passed")
-                        .atMost(PATIENCE)
+                eventually("the sentinel's waiting time has passed")
                         .until(() -> Long.parseLong(replicaOf(lone).getOrDefault("s-down-time", "0")) > WAITING_MILLIS
                                 && lone.sentinelMaster("shop").containsKey("s-down-time"));
                 assertThat(shop.pods.probe(LONE, "ready", "sentinel")).isZero();
@@ -54,9 +53,12 @@ class LoneSentinelIT {
                 shop.pods.signal(primary, "CONT");
                 lone.sentinelSet(
                         "shop", Map.of("auth-pass", LocalPods.USERS.internal().of(Owner.SENTINEL)));
-                await("the partition has ended").atMost(PATIENCE).until(() -> "master"
-                        .equals(lone.sentinelMaster("shop").get("flags")));
-                await().during(Duration.ofSeconds(4)).atMost(PATIENCE).until(() -> mustHoldTheWrite(shop, replica));
+                eventually("the partition has ended")
+                        .until(() -> lone.sentinelMaster("shop").get("flags"), "master"::equals);
+                throughout(
+                        Duration.ofSeconds(4),
+                        () -> shop.helloMessages(primary),
+                        () -> mustHoldTheWrite(shop, replica));
 
                 MAJORITY.forEach(pod -> shop.pods.signal(pod, "CONT"));
                 lone.sendCommand(
@@ -68,8 +70,8 @@ class LoneSentinelIT {
                 lone.aclSetUser(Owner.SENTINEL.user(), "on");
                 lone.clientKill(new ClientKillParams().user("default"));
             }
-            await("the sentinel learns of the failover").atMost(PATIENCE).until(() -> shop.namedPrimary(LONE)
-                    .equals(shop.pods.ip(replica)));
+            eventually("the sentinel learns of the failover")
+                    .until(() -> shop.namedPrimary(LONE), seen -> seen.equals(shop.pods.ip(replica)));
             mustHoldTheWrite(shop, replica);
         }
     }
@@ -79,17 +81,17 @@ class LoneSentinelIT {
         lone.sendCommand(SENTINEL, "DEBUG", "INFO-PERIOD", "1000");
         try (Jedis node = shop.open(replica)) {
             node.replicaofNoOne();
-            await("the sentinel sees a second primary").atMost(PATIENCE).until(() -> "master"
-                    .equals(replicaOf(lone).get("role-reported")));
+            eventually("the sentinel sees a second primary")
+                    .until(() -> replicaOf(lone).get("role-reported"), "master"::equals);
             lone.sentinelSet("shop", Map.of("auth-pass", "cut off"));
             lone.sendCommand(SENTINEL, "CONFIG", "SET", "sentinel-pass", "cut off");
             lone.aclSetUser(Owner.SENTINEL.user(), "off");
             lone.clientKill(new ClientKillParams().user(Owner.SENTINEL.user()));
             node.replicaof(shop.pods.ip(primary), 6379);
-            await("the replica has caught up").atMost(PATIENCE).until(() -> node.info("replication")
-                    .contains("master_link_status:up"));
+            eventually("the replica has caught up")
+                    .until(() -> node.info("replication"), seen -> seen.contains("master_link_status:up"));
         }
-        await("another sentinel would promote the replica").atMost(PATIENCE).until(() -> !shop.observe()
+        eventually("another sentinel would promote the replica").until(() -> !shop.observe()
                 .sentinels()
                 .get(0)
                 .watch()
@@ -100,8 +102,7 @@ class LoneSentinelIT {
 
     private static void failOver(LocalSentinels shop, String primary, String replica) {
         shop.pods.signal(primary, "STOP");
-        await("the other sentinels promote the replica")
-                .atMost(PATIENCE)
+        eventually("the other sentinels promote the replica")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> MAJORITY.stream().map(shop::namedPrimary).allMatch(shop.pods.ip(replica)::equals));
         try (Jedis successor = shop.open(replica)) {
@@ -113,13 +114,12 @@ class LoneSentinelIT {
         return sentinel.sentinelReplicas("shop").get(0);
     }
 
-    private static boolean mustHoldTheWrite(LocalSentinels shop, String pod) {
+    private static void mustHoldTheWrite(LocalSentinels shop, String pod) {
         try (Jedis successor = shop.open(pod)) {
             assertThat(successor.role()).as(shop.pods.log(LONE)).startsWith("master");
             assertThat(successor.get("key")).isEqualTo("after the failover");
         } catch (JedisException e) {
             throw new AssertionError(shop.pods.log(LONE), e);
         }
-        return true;
     }
 }

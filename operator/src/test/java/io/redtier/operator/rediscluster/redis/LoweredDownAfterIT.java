@@ -3,6 +3,9 @@ package io.redtier.operator.rediscluster.redis;
 import static io.redtier.operator.rediscluster.plan.DownAfterStep.LOWERED_MILLIS;
 import static io.redtier.operator.rediscluster.plan.DownAfterStep.STAGGER_MILLIS;
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,8 +34,7 @@ import redis.clients.jedis.Jedis;
 /** Real sentinels have the lowered downAfter only for their election, also if no reconciliation follows. */
 class LoweredDownAfterIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration DOWN_AFTER = PATIENCE.multipliedBy(2);
+    private static final Duration DOWN_AFTER = Duration.ofMinutes(2);
     private static final String SETTING = "down-after-milliseconds ";
 
     @TempDir
@@ -43,7 +45,7 @@ class LoweredDownAfterIT {
         try (LocalSentinels shop = start()) {
             String crashed = shop.untilHealthy();
             String address = shop.pods.ip(crashed);
-            await("each sentinel knows both replicas").atMost(PATIENCE).until(() -> shop.observe()
+            eventually("each sentinel knows both replicas").until(() -> shop.observe()
                     .watches()
                     .allMatch(watch -> watch.replicas().size() == 2));
             // The third sentinel only votes, so that the votes cannot split.
@@ -53,17 +55,22 @@ class LoweredDownAfterIT {
             shop.execute(new Lower(candidates, address, "test"));
 
             String promoted = await("a replica is promoted before downAfter has passed")
-                    .atMost(PATIENCE)
+                    .atMost(DOWN_AFTER.dividedBy(2))
                     .until(() -> shop.namedPrimary(SENTINELS.get(2)), named -> !named.equals(address));
             List<String> survivors = Stream.of("shop-0", "shop-1", "shop-2")
                     .filter(pod -> !pod.equals(crashed))
                     .toList();
             survivors.forEach(pod -> shop.pods.signal(pod, "STOP"));
-            await("no sentinel suspects the new primary")
-                    .during(Duration.ofMillis(3 * LOWERED_MILLIS))
-                    .atMost(Duration.ofSeconds(15))
-                    .until(() -> SENTINELS.stream()
-                            .noneMatch(pod -> shop.pods.log(pod).contains("+sdown master shop " + promoted + " ")));
+            // No sentinel suspects the new primary, although each of them reports a growing silence.
+            throughout(
+                    Duration.ofMillis(3 * LOWERED_MILLIS),
+                    () -> SENTINELS.stream()
+                            .mapToLong(pod -> silenceMillis(shop, pod))
+                            .min()
+                            .orElseThrow(),
+                    () -> assertThat(SENTINELS)
+                            .map(shop.pods::log)
+                            .noneMatch(log -> log.contains("+sdown master shop " + promoted + " ")));
             survivors.forEach(pod -> shop.pods.signal(pod, "CONT"));
             assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
         }
@@ -81,8 +88,8 @@ class LoweredDownAfterIT {
                 }
             }
             shop.pods.kill(crashed);
-            await("the lowered value has passed").atMost(PATIENCE).until(() -> SENTINELS.stream()
-                    .allMatch(pod -> silenceMillis(shop, pod) > 2 * LOWERED_MILLIS));
+            eventually("the lowered value has passed")
+                    .until(() -> SENTINELS.stream().allMatch(pod -> silenceMillis(shop, pod) > 2 * LOWERED_MILLIS));
             LocalDateTime start = LocalDateTime.now(ZoneId.systemDefault());
 
             shop.execute(lower);
@@ -113,7 +120,7 @@ class LoweredDownAfterIT {
     void restoresDownAfterBeforeTheTimeoutOnceThereIsALeader() throws IOException {
         try (LocalSentinels shop = start()) {
             shop.untilHealthy();
-            await("each sentinel knows both replicas").atMost(PATIENCE).until(() -> shop.observe()
+            eventually("each sentinel knows both replicas").until(() -> shop.observe()
                     .watches()
                     .allMatch(watch -> watch.replicas().size() == 2));
             CompletableFuture<Void> step = lowerWithoutACrash(shop);
@@ -132,7 +139,7 @@ class LoweredDownAfterIT {
 
             shop.pods.kill(SENTINELS.get(0));
 
-            assertThat(step).succeedsWithin(PATIENCE);
+            assertThat(step).succeedsWithin(LIMIT);
             assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER);
         }
     }
@@ -152,7 +159,7 @@ class LoweredDownAfterIT {
                             .allMatch(log -> log.lastIndexOf(SETTING + DOWN_AFTER.toMillis())
                                     > log.indexOf(SETTING + LOWERED_MILLIS)));
             shop.pods.signal(SENTINELS.get(0), "CONT");
-            assertThat(step).succeedsWithin(PATIENCE);
+            assertThat(step).succeedsWithin(LIMIT);
             assertThat(downAfter(shop)).containsExactly(DOWN_AFTER, DOWN_AFTER, DOWN_AFTER);
         }
     }
@@ -161,7 +168,7 @@ class LoweredDownAfterIT {
         String address = shop.pods.ip(shop.untilHealthy());
         Lower lower = new Lower(shop.observe().sentinels(), address, "test");
         CompletableFuture<Void> step = CompletableFuture.runAsync(() -> shop.execute(lower));
-        await("all sentinels have the lowered value").atMost(PATIENCE).until(() -> SENTINELS.stream()
+        eventually("all sentinels have the lowered value").until(() -> SENTINELS.stream()
                 .allMatch(pod -> shop.pods.log(pod).contains(SETTING + LOWERED_MILLIS)));
         return step;
     }

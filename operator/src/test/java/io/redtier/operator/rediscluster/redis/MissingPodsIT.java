@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,7 +13,6 @@ import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -59,7 +58,7 @@ class MissingPodsIT {
             writeAfterGracePeriod(shards);
 
             shards.pods.restartContainer("shop-1");
-            await().atMost(Duration.ofSeconds(90))
+            eventually()
                     .until(
                             () -> shards.node("shop-1"),
                             node -> node.isUp() && node.slots().isEmpty());
@@ -99,7 +98,7 @@ class MissingPodsIT {
     }
 
     private static void reconcileUntil(LocalShards shards, Predicate<ShardsView> reached) {
-        await().atMost(Duration.ofSeconds(90))
+        eventually()
                 .ignoreException(JedisDataException.class)
                 .until(() -> shards.reconcile() && reached.test(shards.view()));
     }

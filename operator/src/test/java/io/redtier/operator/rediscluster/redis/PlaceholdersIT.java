@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -217,6 +217,6 @@ class PlaceholdersIT {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofSeconds(90)).ignoreExceptionsInstanceOf(JedisException.class);
+        return eventually().ignoreExceptionsInstanceOf(JedisException.class);
     }
 }

@@ -1,6 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +15,10 @@ final class PodProcesses {
 
     /** Kills all processes that have inherited this {@code NAME=value}, including those that they start meanwhile. */
     static void killAllWith(String variable) {
-        await("all processes with " + variable + " have exited")
+        eventually("all processes with " + variable + " have exited")
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(60))
                 .until(() -> {
                     List<ProcessHandle> running = ProcessHandle.allProcesses()
                             .filter(process -> environment(process).contains(variable + "\0"))

@@ -1,14 +1,13 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +31,7 @@ class ProbeCredentialsIT {
     void start() throws IOException {
         pods = new LocalPods(directory, Specs.standalone());
         pods.start(NODE);
-        await("Redis answers").atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
+        eventually("Redis answers").ignoreExceptions().until(() -> {
             try (Jedis jedis = administrator()) {
                 return jedis.ping().equals("PONG");
             }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -208,8 +208,7 @@ class ReusedAddressIT {
     }
 
     private static void until(String what, BooleanSupplier holds) {
-        await(what)
-                .atMost(Duration.ofSeconds(90))
+        eventually(what)
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(holds::getAsBoolean);

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -39,7 +39,6 @@ import redis.clients.jedis.Jedis;
 class RevertedUpgradeIT {
 
     private static final String KEY = "order";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -113,14 +112,13 @@ class RevertedUpgradeIT {
             }
 
             outdated.forEach(shop.pods::kill);
-            await("the failover").atMost(PATIENCE).until(() -> node(shop, upgraded)
-                    .isPrimary());
+            eventually("the failover").until(() -> node(shop, upgraded).isPrimary());
             shop.pods.image(ServerLine.REDIS_7_0);
             outdated.forEach(shop.pods::restartContainer);
-            await("both replicas fail to load the snapshot").atMost(PATIENCE).until(() -> outdated.stream()
+            eventually("both replicas fail to load the snapshot").until(() -> outdated.stream()
                     .allMatch(pod -> shop.pods.log(pod).contains("Can't handle RDB format version")));
 
-            await("the operator plans their replacement").atMost(PATIENCE).untilAsserted(() -> {
+            eventually("the operator plans their replacement").untilAsserted(() -> {
                 ClusterObservation observed = ClusterObservation.of(cluster, labeled(shop.observe()), 3)
                         .with(update(upgraded), MaintenanceWindow.ALWAYS, Duration.ofMinutes(10), Instant.now());
                 // The sentinels may still remember the address of the pod that was upgraded.
@@ -199,15 +197,16 @@ class RevertedUpgradeIT {
     /** Makes sure that the running server has written the snapshot and the base of the append-only file. */
     private static void writeFiles(Jedis jedis) {
         try (jedis) {
-            await("the append-only file is rewritten").atMost(PATIENCE).until(() -> jedis.info("persistence")
-                    .contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
+            eventually("the append-only file is rewritten")
+                    .until(
+                            () -> jedis.info("persistence"),
+                            seen -> seen.contains("aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0"));
             jedis.save();
         }
     }
 
     private static void awaitCopy(LocalPods pods, String pod) {
-        await(pod + " has copied the primary")
-                .atMost(PATIENCE)
+        eventually(pod + " has copied the primary")
                 .until(() -> !pods.isRunning(pod) || pods.log(pod).contains("the data was copied from the primary"));
         assertThat(pods.isRunning(pod)).as(pods.log(pod)).isTrue();
     }

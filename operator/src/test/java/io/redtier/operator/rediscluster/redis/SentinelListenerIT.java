@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -21,9 +21,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** What a real Sentinel says reaches the operator by itself, whenever it would have looked next. */
 class SentinelListenerIT {
-
-    /** A busy machine puts a sentinel into TILT, in which it judges nobody for 30 s. */
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private static final String REDIS = "shop-0";
     private static final String SENTINEL = "shop-sentinel-0";
@@ -50,8 +47,7 @@ class SentinelListenerIT {
                     new SentinelListener(connections, credentials, told::incrementAndGet, promoted::add)) {
                 listener.setAddresses(List.of(pods.ip(SENTINEL)));
                 awaitSubscribed(pods);
-                await("the replica can be promoted")
-                        .atMost(PATIENCE)
+                eventually("the replica can be promoted")
                         .ignoreExceptionsInstanceOf(JedisException.class)
                         .until(() -> {
                             try (Jedis replica = connections.redis(pods.ip("shop-1"), credentials);
@@ -60,8 +56,7 @@ class SentinelListenerIT {
                                 return "OK".equals(sentinel.sentinelFailover("shop"));
                             }
                         });
-                await("its address is told")
-                        .atMost(PATIENCE)
+                eventually("its address is told")
                         .ignoreExceptionsInstanceOf(JedisException.class)
                         .untilAsserted(() -> {
                             repeatAbortedFailover(pods);
@@ -84,7 +79,7 @@ class SentinelListenerIT {
                 awaitUp(pods);
 
                 pods.kill(REDIS);
-                await("it tells that the primary is down").atMost(PATIENCE).until(() -> told.get() > 0);
+                eventually("it tells that the primary is down").until(told::get, seen -> seen > 0);
 
                 pods.kill(SENTINEL);
                 pods.start(SENTINEL); // on another address, knowing nothing
@@ -95,7 +90,7 @@ class SentinelListenerIT {
                 watch(pods);
                 awaitUp(pods);
                 pods.kill(REDIS);
-                await("the new one tells, too").atMost(PATIENCE).until(() -> told.get() > before);
+                eventually("the new one tells, too").until(told::get, seen -> seen > before);
             }
         }
     }
@@ -110,8 +105,7 @@ class SentinelListenerIT {
     }
 
     private void watch(LocalPods pods) {
-        await("the sentinel watches the primary")
-                .atMost(PATIENCE)
+        eventually("the sentinel watches the primary")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .untilAsserted(() -> {
                     try (Jedis redis = connections.redis(pods.ip(REDIS), credentials);
@@ -133,8 +127,7 @@ class SentinelListenerIT {
     }
 
     private void awaitSubscribed(LocalPods pods) {
-        await("the operator listens")
-                .atMost(PATIENCE)
+        eventually("the operator listens")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis sentinel = connections.sentinel(pods.ip(SENTINEL), credentials)) {
@@ -145,7 +138,7 @@ class SentinelListenerIT {
 
     /** Nothing is told of the death of a primary that was taken for dead before. */
     private void awaitUp(LocalPods pods) {
-        await("the sentinel takes the primary for alive").atMost(PATIENCE).untilAsserted(() -> {
+        eventually("the sentinel takes the primary for alive").untilAsserted(() -> {
             try (Jedis sentinel = connections.sentinel(pods.ip(SENTINEL), credentials)) {
                 assertThat(sentinel.sentinelMasters().get(0)).containsEntry("flags", "master");
             }

@@ -1,9 +1,9 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.operator.rediscluster.plan.DownAfterStep.LOWERED_MILLIS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
@@ -129,8 +129,7 @@ class SentinelStartIT {
 
     private SentinelView observe(LocalPods pods) {
         ObservedNodeConfig readings = new ObservedNodeConfig(List.of(), false, false);
-        return await("the sentinel answers")
-                .atMost(Duration.ofMinutes(1))
+        return eventually("the sentinel answers")
                 .until(
                         () -> observer.observe(credentials, List.of(), pods.refs(true), "", "", readings)
                                 .sentinels()

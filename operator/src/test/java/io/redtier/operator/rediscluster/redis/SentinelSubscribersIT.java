@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
 import static io.redtier.operator.rediscluster.redis.LocalSentinels.SENTINELS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
@@ -15,7 +15,6 @@ import io.redtier.operator.rediscluster.plan.Step.Promote;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Jedis asks a sentinel for the primary only when it subscribes, and then relies on the sentinel's announcements. */
 class SentinelSubscribersIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final JedisClientConfig CONFIG =
             DefaultJedisClientConfig.builder().password(LocalPods.PASSWORD).build();
 
@@ -48,7 +46,7 @@ class SentinelSubscribersIT {
                 awaitKey(shop, replica, "before");
                 shop.pods.kill(crashed);
                 shop.pods.start(crashed);
-                await("the operator elects the replica").atMost(PATIENCE).until(() -> {
+                eventually("the operator elects the replica").until(() -> {
                     shop.reconcile();
                     return shop.namedPrimary(SENTINELS.get(0)).equals(shop.pods.ip(replica));
                 });
@@ -95,22 +93,21 @@ class SentinelSubscribersIT {
                 .clientConfig(CONFIG)
                 .build();
         try (Jedis sentinel = shop.openSentinel(SENTINELS.get(0))) {
-            await("the client has subscribed").atMost(PATIENCE).until(() -> sentinel.clientList()
-                    .contains("cmd=subscribe"));
+            eventually("the client has subscribed")
+                    .until(() -> sentinel.clientList(), seen -> seen.contains("cmd=subscribe"));
         }
         return client;
     }
 
     private static void awaitKey(LocalSentinels shop, String pod, String key) {
         try (Jedis node = shop.open(pod)) {
-            await(pod + " has the key " + key).atMost(PATIENCE).until(() -> node.exists(key));
+            eventually(pod + " has the key " + key).until(() -> node.exists(key));
         }
     }
 
     private static void assertWritesTo(LocalSentinels shop, String pod, RedisSentinelClient client) {
         try (Jedis primary = shop.open(pod)) {
-            await("the client writes to " + pod)
-                    .atMost(PATIENCE)
+            eventually("the client writes to " + pod)
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .untilAsserted(() -> {
                         client.set("after", "2");

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,8 +121,7 @@ class ServerChangeIT {
     /** Returns true when the server has loaded its data, and false when the container has exited. */
     private static boolean start(LocalPods pods) {
         pods.start(POD);
-        await("the server answers or the container exits")
-                .atMost(Duration.ofMinutes(1))
+        eventually("the server answers or the container exits")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     if (!pods.isRunning(POD)) {

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -219,8 +219,7 @@ class ShardGateIT {
 
     private void until(String what, BooleanSupplier holds) {
         try {
-            await(what)
-                    .atMost(Duration.ofSeconds(90))
+            eventually(what)
                     .pollInterval(Duration.ofMillis(300))
                     .ignoreExceptionsInstanceOf(JedisException.class)
                     .until(holds::getAsBoolean);

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.PodRef;
@@ -56,7 +56,7 @@ class SilentNodesIT {
             for (Socket socket : taken) {
                 socket.close();
             }
-            await("all of the others were asked").atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(slow)
+            eventually("all of the others were asked").untilAsserted(() -> assertThat(slow)
                     .isCompletedWithValueMatching(view -> view.nodes().size() == MANY));
         } finally {
             for (ServerSocket socket : frozen) {

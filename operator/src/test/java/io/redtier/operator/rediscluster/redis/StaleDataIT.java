@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,8 +22,6 @@ import redis.clients.jedis.params.ClientKillParams;
 
 /** Real sentinels, without an operator, and a Redis node whose data is outdated. */
 class StaleDataIT {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     @TempDir
     Path directory;
@@ -52,13 +51,13 @@ class StaleDataIT {
     @Test
     void aReplicaWithAnOldVolumeIsNotPromotedAndThePrimaryRestartsFromItsFiles() throws IOException {
         start(Specs.persistent(), "3s");
-        await().atMost(PATIENCE).until(() -> shop.pods.volumeHolds("shop-1", "replicated"));
+        eventually().until(() -> shop.pods.volumeHolds("shop-1", "replicated"));
         shop.pods.kill("shop-1");
         write("shop-0");
         try (Jedis primary = shop.open("shop-0")) {
             primary.configSet("rdb-key-save-delay", "1000000");
             shop.pods.restartContainer("shop-1");
-            await().atMost(PATIENCE).until(() -> primary.info("replication").contains("wait_bgsave"));
+            eventually().until(() -> primary.info("replication"), seen -> seen.contains("wait_bgsave"));
         }
 
         shop.pods.kill("shop-0");
@@ -115,11 +114,11 @@ class StaleDataIT {
     void aFormerPrimaryIsNotPromotedWhenItsSuccessorHasCrashed() throws IOException {
         start(Specs.persistent(), "3s");
         shop.pods.signal("shop-0", "STOP");
-        await().atMost(PATIENCE).until(() -> count("+switch-master") == 3);
+        eventually().until(() -> count("+switch-master"), seen -> seen == 3);
         write("shop-1");
 
         shop.pods.kill("shop-1");
-        await().atMost(PATIENCE).until(() -> shop.pods.log("shop-0").contains("its successor has failed"));
+        eventually().until(() -> shop.pods.log("shop-0"), seen -> seen.contains("its successor has failed"));
         shop.pods.signal("shop-0", "CONT");
 
         assertNoPromotion(1);
@@ -132,7 +131,7 @@ class StaleDataIT {
 
         shop.pods.signal("shop-0", "STOP");
 
-        await().atMost(PATIENCE).until(() -> count("+promoted-slave") == 1);
+        eventually().until(() -> count("+promoted-slave"), seen -> seen == 1);
         assertThat(shop.pods.log("shop-1")).doesNotContain("must not promote");
     }
 
@@ -144,10 +143,7 @@ class StaleDataIT {
         LocalSentinels.SENTINELS.forEach(sentinel -> shop.pods.signal(sentinel, "STOP"));
         try (Jedis loser = shop.open("shop-1")) {
             loser.replicaofNoOne();
-            await("the partition lasts")
-                    .during(Duration.ofSeconds(20))
-                    .atMost(PATIENCE)
-                    .until(() -> isPrimary(loser));
+            eventually("the partition lasts").during(Duration.ofSeconds(20)).until(() -> isPrimary(loser));
 
             shop.pods.kill("shop-0");
             LocalSentinels.SENTINELS.forEach(sentinel -> shop.pods.signal(sentinel, "CONT"));
@@ -170,9 +166,9 @@ class StaleDataIT {
         write("shop-0");
         // The script dates a crash by the sentinels' last ping. Right at its limit of 10 s, the replica may still count
         // as current.
-        await().atMost(PATIENCE)
+        eventually()
                 .during(Duration.ofSeconds(4))
-                .until(() -> shop.pods.log("shop-1").contains("must not promote"));
+                .until(() -> shop.pods.log("shop-1"), seen -> seen.contains("must not promote"));
         shop.pods.kill("shop-0");
         shop.pods.signal("shop-1", "CONT");
         assertNoPromotion(0);
@@ -181,7 +177,7 @@ class StaleDataIT {
     /** The first attempt may come before the sentinels have queried the replica. */
     private void assertNoPromotion(int earlier) {
         long attempts = count("-failover-abort-no-good-slave");
-        await().atMost(PATIENCE)
+        eventually()
                 .until(() ->
                         count("-failover-abort-no-good-slave") >= attempts + 2 || count("+promoted-slave") > earlier);
         assertThat(count("+promoted-slave")).as("promotions").isEqualTo(earlier);
@@ -203,8 +199,7 @@ class StaleDataIT {
 
     private void awaitPriority(String pod, String priority) {
         try (Jedis jedis = shop.open(pod)) {
-            await().atMost(PATIENCE)
-                    .until(() -> jedis.configGet("replica-priority").containsValue(priority));
+            eventually().until(() -> jedis.configGet("replica-priority"), seen -> seen.containsValue(priority));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -31,7 +32,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** What the operator and the preStop hook wait for while writes are paused. */
 class SwitchoverPauseIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private LocalSentinels cluster;
     private Switchover step;
@@ -121,7 +121,7 @@ class SwitchoverPauseIT {
         send(step.primary(), "INCR", "count");
         CompletableFuture<Void> hook = CompletableFuture.runAsync(this::runHook);
         try (Jedis primary = open(step.primary().ip())) {
-            await().atMost(PATIENCE).until(() -> primary.info("commandstats").contains("client|pause"));
+            eventually().until(() -> primary.info("commandstats"), seen -> seen.contains("client|pause"));
         }
         cluster.failOver(step.sentinel().pod());
         hook.join();
@@ -167,7 +167,7 @@ class SwitchoverPauseIT {
     private long longestPauseMillis() {
         long last = System.nanoTime();
         long acknowledged = 0;
-        while (System.nanoTime() - last < PATIENCE.toNanos()) {
+        while (System.nanoTime() - last < LIMIT.toNanos()) {
             String address = cluster.namedPrimary("shop-sentinel-2");
             try (Jedis jedis = open(address)) {
                 while (true) {
@@ -189,8 +189,7 @@ class SwitchoverPauseIT {
 
     private void plan() {
         String primary = cluster.untilHealthy();
-        ClusterView view = await("the sentinel would promote both replicas")
-                .atMost(PATIENCE)
+        ClusterView view = eventually("the sentinel would promote both replicas")
                 .until(
                         cluster::observe,
                         seen -> seen.sentinels()

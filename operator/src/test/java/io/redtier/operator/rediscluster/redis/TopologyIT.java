@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -79,9 +79,8 @@ class TopologyIT {
 
         pods.kill("shop-0");
         pods.restartContainer("shop-0"); // empty, at the address that its replicas follow, before anybody noticed
-        await("a node that waits for the failover counts as alive")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> pods.probe("shop-0", "live", "redis") == 0);
+        eventually("a node that waits for the failover counts as alive")
+                .until(() -> pods.probe("shop-0", "live", "redis"), seen -> seen == 0);
         heal("a replica is promoted and the old primary follows it");
 
         assertThat(lastPrimary).isIn("shop-1", "shop-2");
@@ -126,7 +125,7 @@ class TopologyIT {
 
         pods.kill(replica);
         pods.restartContainer(replica);
-        await("the node loads").atMost(Duration.ofSeconds(60)).until(() -> observer
+        eventually("the node loads").until(() -> observer
                 .observe(
                         credentials,
                         pods.refs(false),
@@ -143,9 +142,8 @@ class TopologyIT {
             loading.configSet("key-load-delay", "0");
         }
         heal("it has loaded");
-        await("the replica has rewritten its append-only file after the full sync, and is ready")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> pods.probe(replica, "ready", "redis") == 0);
+        eventually("the replica has rewritten its append-only file after the full sync, and is ready")
+                .until(() -> pods.probe(replica, "ready", "redis"), seen -> seen == 0);
     }
 
     @Test
@@ -177,41 +175,37 @@ class TopologyIT {
     }
 
     private void awaitOnDisk(String key) {
-        await("every node has written " + key + " to its volume")
-                .atMost(Duration.ofSeconds(60))
+        eventually("every node has written " + key + " to its volume")
                 .until(() -> DATA.stream().allMatch(pod -> pods.volumeHolds(pod, key)));
     }
 
     /** Does what the reconciler does until there is nothing left to do. */
     private void heal(String what) {
-        await(what)
-                .atMost(Duration.ofSeconds(120))
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> {
-                    ClusterView view = observer.observe(
-                            credentials,
-                            pods.refs(false),
-                            pods.refs(true),
-                            lastPrimary,
-                            "",
-                            new ObservedNodeConfig(List.of(), false, false));
-                    Plan plan = Planner.plan(view, ClusterSpec.topology(cluster));
-                    boolean failed = false;
-                    for (Step step : plan.steps()) {
-                        if (!(step instanceof LabelRole)) {
-                            try {
-                                executor.execute(step, credentials);
-                            } catch (JedisException e) {
-                                failed = true;
-                                break;
-                            }
-                        }
+        eventually(what).pollInterval(Duration.ofMillis(500)).until(() -> {
+            ClusterView view = observer.observe(
+                    credentials,
+                    pods.refs(false),
+                    pods.refs(true),
+                    lastPrimary,
+                    "",
+                    new ObservedNodeConfig(List.of(), false, false));
+            Plan plan = Planner.plan(view, ClusterSpec.topology(cluster));
+            boolean failed = false;
+            for (Step step : plan.steps()) {
+                if (!(step instanceof LabelRole)) {
+                    try {
+                        executor.execute(step, credentials);
+                    } catch (JedisException e) {
+                        failed = true;
+                        break;
                     }
-                    plan.primary().ifPresent(primary -> lastPrimary = primary.pod());
-                    return !failed
-                            && plan.primary().isPresent()
-                            && isHealthy(view, plan.primary().get());
-                });
+                }
+            }
+            plan.primary().ifPresent(primary -> lastPrimary = primary.pod());
+            return !failed
+                    && plan.primary().isPresent()
+                    && isHealthy(view, plan.primary().get());
+        });
     }
 
     private static boolean isHealthy(ClusterView view, NodeView primary) {

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.status;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -23,7 +23,6 @@ import io.redtier.testredis.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,6 @@ import java.util.Optional;
 public final class PluginApprovals implements AutoCloseable {
 
     private static final Path PLUGIN = Path.of("../plugin/target/kubectl-redtier.jar");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final ApiServer server;
     private final Path output;
@@ -117,8 +115,7 @@ public final class PluginApprovals implements AutoCloseable {
         annotate("");
         Process plugin = builder.start();
         try {
-            await("the plugin sets the annotation")
-                    .atMost(PATIENCE)
+            eventually("the plugin sets the annotation")
                     .until(() -> !plugin.isAlive()
                             || !ClusterSpec.approved(stored().get()).isEmpty());
             situation
@@ -126,7 +123,7 @@ public final class PluginApprovals implements AutoCloseable {
                     .getMetadata()
                     .setAnnotations(stored().get().getMetadata().getAnnotations());
             boolean proceeds = reconcile(situation).proceeds();
-            await("the plugin exits").atMost(PATIENCE).until(() -> !plugin.isAlive());
+            eventually("the plugin exits").until(() -> !plugin.isAlive());
             return new Result(plugin.exitValue(), Files.readString(output), proceeds);
         } finally {
             plugin.destroyForcibly();

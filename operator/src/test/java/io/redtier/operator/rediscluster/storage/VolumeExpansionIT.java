@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.storage;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -55,15 +55,13 @@ class VolumeExpansionIT {
             shop.awaitHealthy();
             List<String> before = uids(shop);
             shop.apply(replicated(1, "200Mi"));
-            await("both volumes are larger").atMost(ClusterUnderTest.PATIENCE).untilAsserted(() -> assertThat(
-                            capacities(shop))
+            eventually("both volumes are larger").untilAsserted(() -> assertThat(capacities(shop))
                     .containsExactly(new Quantity("200Mi"), new Quantity("200Mi")));
             shop.awaitCondition("ConfigurationApplied", "True", "Applied");
             assertThat(uids(shop)).isEqualTo(before);
 
             shop.apply(replicated(2, "200Mi"));
-            await("so is that of a new pod")
-                    .atMost(ClusterUnderTest.PATIENCE)
+            eventually("so is that of a new pod")
                     .untilAsserted(() -> assertThat(capacities(shop)).hasSize(3).containsOnly(new Quantity("200Mi")));
         }
     }
@@ -84,8 +82,7 @@ class VolumeExpansionIT {
             assertThat(shop.condition("ConfigurationApplied").orElseThrow().getMessage())
                     .contains("persistentvolumeclaims \"data-shop-0\" is forbidden", "allowVolumeExpansion: true");
             try (Jedis jedis = shop.connect("shop")) {
-                await("the rest of the change is in force")
-                        .atMost(ClusterUnderTest.PATIENCE)
+                eventually("the rest of the change is in force")
                         .untilAsserted(() ->
                                 assertThat(jedis.configGet("maxmemory")).containsValue(Integer.toString(24 << 20)));
             }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -65,7 +65,8 @@ class AllowedIssuersMockTest {
         wanted.getMetadata().setNamespace(namespace);
         wanted.getMetadata().setUid(null);
         wanted.getSpec().setSentinel(null);
-        cluster = await().ignoreException(KubernetesClientException.class)
+        cluster = eventually()
+                .ignoreException(KubernetesClientException.class)
                 .until(() -> client.resource(wanted).create(), created -> true);
     }
 

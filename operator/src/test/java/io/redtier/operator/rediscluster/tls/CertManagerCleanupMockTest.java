@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -74,7 +74,8 @@ class CertManagerCleanupMockTest {
         wanted.getMetadata().setUid(null);
         wanted.getSpec().setSentinel(null);
         wanted.getSpec().setTls(Serialization.unmarshal(REQUESTED, TlsSpec.class));
-        cluster = await().ignoreException(KubernetesClientException.class)
+        cluster = eventually()
+                .ignoreException(KubernetesClientException.class)
                 .until(() -> client.resource(wanted).create(), created -> true);
         certificate = client.resource(CertificateRequest.of(cluster, List.of("shop")));
         certificate.create();

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -15,7 +15,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -214,8 +213,7 @@ class OpenSslRulesIT {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        await("Redis listens or exits")
-                .atMost(Duration.ofMinutes(1))
+        eventually("Redis listens or exits")
                 .until(() -> !redis.isAlive() || Files.readString(log).contains("Ready to accept"));
         return redis;
     }

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.CipherSuite;
 import io.redtier.crds.rediscluster.TlsSpec;
@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,8 +116,7 @@ class TlsPolicyIT {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        await("the server listens or exits")
-                .atMost(Duration.ofMinutes(1))
+        eventually("the server listens or exits")
                 .until(() -> !process.isAlive() || Files.readString(log).contains("Ready to accept"));
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
         return process;

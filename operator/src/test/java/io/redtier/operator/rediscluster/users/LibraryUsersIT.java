@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.users;
 
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -112,7 +113,7 @@ class LibraryUsersIT {
                 });
                 waits.await();
                 lock.unlock();
-                assertThat(other.get(30, TimeUnit.SECONDS)).isTrue();
+                assertThat(other.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             }
             RSemaphore semaphore = redisson.getSemaphore("shop:semaphore");
             semaphore.trySetPermits(1);

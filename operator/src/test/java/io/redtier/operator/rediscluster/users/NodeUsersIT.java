@@ -1,8 +1,9 @@
 package io.redtier.operator.rediscluster.users;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
@@ -47,7 +48,6 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Users on real Redis and real Sentinels, started by the real scripts. */
 class NodeUsersIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String REDIS = "shop-0";
     private static final String SENTINEL = "shop-sentinel-0";
     private static final AclUser REPORTS =
@@ -71,8 +71,7 @@ class NodeUsersIT {
         cluster = Specs.sentinel();
         pods = new LocalPods(directory, cluster);
         Stream.of(REDIS, SENTINEL).forEach(pods::start);
-        await("both answer")
-                .atMost(PATIENCE)
+        eventually("both answer")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     connections.redis(pods.ip(REDIS), access(LocalPods.USERS)).close();
@@ -191,7 +190,7 @@ class NodeUsersIT {
                 }
             });
             thread.start();
-            await("subscribed").atMost(PATIENCE).until(listener::isSubscribed);
+            eventually("subscribed").until(listener::isSubscribed);
             reports.set("reports:1", "x");
             assertThatThrownBy(() -> reports.set("other", "x")).isInstanceOf(JedisAccessControlException.class);
 
@@ -203,13 +202,13 @@ class NodeUsersIT {
 
             reports.set("other", "x"); // by the connection of before
             person.publish("reports:news", "hello");
-            assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("hello");
+            assertThat(heard.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("hello");
             assertThatThrownBy(() -> as("reports", "r", 6379, REDIS)).isInstanceOf(JedisAccessControlException.class);
             as("reports", "r2", 26379, SENTINEL).close();
 
             apply(plan(LocalPods.PASSWORD, more));
 
-            assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("cut off");
+            assertThat(heard.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("cut off");
             assertThat(person.ping()).isEqualTo("PONG");
             assertThat(person.aclUsers()).doesNotContain("reports").contains("more");
             thread.join();
@@ -321,9 +320,8 @@ class NodeUsersIT {
             atSentinel.sentinelMonitor("shop", pods.ip(REDIS), 6379, 1);
             memory.keep(Set.of()); // as after a restart of the operator
             apply(replaced);
-            await("the sentinel is let in by the node that it watches")
-                    .atMost(PATIENCE)
-                    .until(() -> operator.clientList().contains("user=" + Owner.SENTINEL.user()));
+            eventually("the sentinel is let in by the node that it watches")
+                    .until(() -> operator.clientList(), seen -> seen.contains("user=" + Owner.SENTINEL.user()));
         }
     }
 

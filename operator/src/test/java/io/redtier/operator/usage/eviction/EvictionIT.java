@@ -1,8 +1,8 @@
 package io.redtier.operator.usage.eviction;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
@@ -126,7 +126,7 @@ class EvictionIT {
     @Test
     void evictsEveryFormatOfTheLibraryButNoOtherDataWithTheSameNames() {
         try (Redtier redtier = library()) {
-            await().until(() -> !redtier.health().clusters().containsValue(false));
+            eventually().until(() -> redtier.health().clusters(), seen -> !seen.containsValue(false));
             redtier.cache("purged", Product.class).invalidateAll();
             for (EvictableCache cache : scope.keys().caches()) {
                 assertThat(redtier.cache(cache.owner().name(), Product.class).put("value", new Product(VALUE)))
@@ -232,7 +232,7 @@ class EvictionIT {
         redis.clusterMeet("127.0.0.1", target.port());
         try (Jedis other = target.connect();
                 Jedis mover = server.connect()) {
-            await().atMost(Duration.ofSeconds(30))
+            eventually()
                     .until(() -> redis.clusterInfo().contains("cluster_state:ok")
                             && redis.clusterNodes().contains(other.clusterMyId()));
             store("products:{", 9, 100);
@@ -258,22 +258,22 @@ class EvictionIT {
         List<String> addresses = List.of(hanging.address(), server.address());
         ExecutorService workers = Executors.newCachedThreadPool();
         ClusterEvictor evictor = new ClusterEvictor(
-                new NodeConnector(Duration.ofMinutes(1), Duration.ofMinutes(1), Fence.open()),
+                new NodeConnector(Duration.ofHours(1), Duration.ofHours(1), Fence.open()),
                 () -> Optional.of(new Primaries(addresses, null, null, Transport.PLAIN)),
                 scope,
                 workers);
         try {
             evictor.follow(addresses);
-            await().until(() -> redis.clientList().contains("cmd=info"));
+            eventually().until(() -> redis.clientList(), seen -> seen.contains("cmd=info"));
             redis.sendCommand(Command.CLIENT, "KILL", "TYPE", "normal");
             redis.configSet("maxmemory", "1");
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> scope.evicted.get() > 0);
+            eventually().until(() -> scope.evicted.get(), seen -> seen > 0);
         } finally {
             evictor.follow(List.of());
             workers.shutdownNow();
         }
-        await().until(() -> redis.clientList().lines().count() == 1);
+        eventually().until(() -> redis.clientList().lines().count(), seen -> seen == 1);
     }
 
     private void use(Server other) {

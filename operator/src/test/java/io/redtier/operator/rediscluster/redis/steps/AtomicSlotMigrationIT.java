@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -15,7 +15,6 @@ import io.redtier.testredis.ServerLine;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -134,8 +133,7 @@ class AtomicSlotMigrationIT {
         MoveSlots move = new MoveSlots(source, target, source.slots().lowest(200), List.of(), 1 << 30, "test");
         try (Jedis to = shards.open(target.pod())) {
             to.configSet("maxmemory", "1mb");
-            await("the target has deleted what it had copied")
-                    .atMost(Duration.ofSeconds(10))
+            eventually("the target has deleted what it had copied")
                     .untilAsserted(() -> assertThatThrownBy(() -> shards.execute(move))
                             .isInstanceOf(MigrationRefusedException.class)
                             .hasMessageContaining(target.pod() + " rejects keys from " + source.pod())

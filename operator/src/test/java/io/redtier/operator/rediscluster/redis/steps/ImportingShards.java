@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -11,9 +10,9 @@ import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.MoveSlots;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.testredis.ServerLine;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -52,7 +51,7 @@ final class ImportingShards implements AutoCloseable {
     }
 
     static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60)).ignoreException(StalePlanException.class);
+        return Waits.eventually().ignoreException(StalePlanException.class);
     }
 
     <T> T on(ShardNode node, Function<Jedis, T> commands) {

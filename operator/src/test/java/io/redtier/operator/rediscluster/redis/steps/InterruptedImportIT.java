@@ -18,6 +18,7 @@ import io.redtier.testredis.ServerLine;
 import io.redtier.testredis.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -96,7 +97,9 @@ class InterruptedImportIT {
         redis.on(replica, jedis -> jedis.clientPause(120_000, ClientPauseMode.WRITE));
 
         for (String message : List.of("canceled: a replica of the target has fallen behind", "is not in sync")) {
-            eventually().untilAsserted(() -> assertThatThrownBy(() -> shards.execute(redis.move()))
+            // The lag must be noticed long before the pause ends.
+            eventually().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(
+                            () -> shards.execute(redis.move()))
                     .hasMessageContaining(message));
         }
         assertThat(redis.states(redis.target)).containsOnly("canceled");

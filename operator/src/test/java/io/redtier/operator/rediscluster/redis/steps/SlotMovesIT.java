@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.redis.LocalPods;
@@ -17,7 +17,6 @@ import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -77,8 +76,7 @@ class SlotMovesIT {
             }
         }
         shards.pods.start("shop-3");
-        await("its volume has previous functions")
-                .atMost(Duration.ofSeconds(60))
+        eventually("its volume has previous functions")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(
                         () -> {
@@ -97,8 +95,7 @@ class SlotMovesIT {
         assertEveryKeyIsThere();
 
         shards.cluster.getSpec().setShards(3);
-        await("the last pod has nothing any more")
-                .atMost(Duration.ofSeconds(90))
+        eventually("the last pod has nothing any more")
                 .until(() -> shards.reconcile() && ShardsPlanner.podsNeeded(shards.view(), shards.spec(), 4) == 3);
         assertThat(shards.node("shop-3").slots().isEmpty()).isTrue();
         assertEveryKeyIsThere();
@@ -170,15 +167,13 @@ class SlotMovesIT {
                 .and(source.slots().highest(20));
         Slots moved = slots.without(Slots.range(slot, slot));
 
-        await("all other slots are moved, which is done piece by piece")
-                .atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> {
-                    Slots left = slots.without(shards.node(target.pod()).slots());
-                    MoveSlots move = new MoveSlots(source, target, left, List.of(), 10_000, "test");
-                    assertThatThrownBy(() -> shards.execute(move)).isInstanceOf(MigrationRefusedException.class);
-                    assertThat(moved.without(shards.node(target.pod()).slots()).isEmpty())
-                            .isTrue();
-                });
+        eventually("all other slots are moved, which is done piece by piece").untilAsserted(() -> {
+            Slots left = slots.without(shards.node(target.pod()).slots());
+            MoveSlots move = new MoveSlots(source, target, left, List.of(), 10_000, "test");
+            assertThatThrownBy(() -> shards.execute(move)).isInstanceOf(MigrationRefusedException.class);
+            assertThat(moved.without(shards.node(target.pod()).slots()).isEmpty())
+                    .isTrue();
+        });
 
         assertThat(shards.owner("{large}").pod()).isEqualTo(source.pod());
         assertEveryKeyIsThere();
@@ -201,8 +196,7 @@ class SlotMovesIT {
         }
         // As after a failover of the source: its successor knows nothing of the key that went ahead.
         leaveHalfMoved("{large}-2", source, target, false, true);
-        await("the migration is reversed").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(
-                        () -> shards.execute(move))
+        eventually("the migration is reversed").untilAsserted(() -> assertThatThrownBy(() -> shards.execute(move))
                 .isInstanceOf(MigrationRefusedException.class));
         try (RedisClusterClient client = shards.client()) {
             assertThat(client.get("{large}-2")).isEqualTo("small");
@@ -269,8 +263,8 @@ class SlotMovesIT {
         shards.execute(new Erase(node, "test"));
 
         try (Jedis erased = shards.open(node.pod())) {
-            await("the keys are freed in the background")
-                    .until(() -> InfoReply.parse(erased.info("memory")).number("lazyfreed_objects") > 0);
+            eventually("the keys are freed in the background")
+                    .until(() -> InfoReply.parse(erased.info("memory")).number("lazyfreed_objects"), seen -> seen > 0);
         }
         assertThat(shards.node(node.pod()).isBlank()).isTrue();
         assertThat(shards.node(node.pod()).id()).isNotEqualTo(node.id());

@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -94,7 +94,7 @@ class SlotReversalIT {
         assertWholeOnSource(12_000);
 
         from.del(last);
-        await().atMost(Duration.ofSeconds(60)).until(() -> {
+        eventually().until(() -> {
             shards.execute(move());
             return shards.node(target.pod()).slots().contains(slot);
         });
@@ -112,7 +112,7 @@ class SlotReversalIT {
         Arrays.fill(expected, "first");
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> write(expected, writes, stop));
         try {
-            await().atMost(Duration.ofSeconds(60)).until(() -> writes.get() > 0);
+            eventually().until(writes::get, seen -> seen > 0);
             assertThat(moveUntilRefused()).hasMessageContaining("nodeTimeout");
             finish();
         } finally {
@@ -194,8 +194,7 @@ class SlotReversalIT {
     void thePreStopHookMarksTheSlotOnTheSuccessorBeforeClientsWrite() {
         fill(50);
         moveAhead(10, false);
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> from.info("replication").contains("state=online"));
+        eventually().until(() -> from.info("replication"), seen -> seen.contains("state=online"));
         ShardNode replica = shards.view().nodes().stream()
                 .filter(node -> node.primaryId().equals(source.id()))
                 .findFirst()
@@ -204,18 +203,15 @@ class SlotReversalIT {
         var hook = CompletableFuture.supplyAsync(() -> shards.pods.run(source.pod(), "hand-over.sh"));
         try (Jedis successor = shards.open(replica.pod())) {
             successor.getConnection().setSoTimeout(30_000);
-            await().atMost(Duration.ofSeconds(60))
-                    .pollInterval(Duration.ofMillis(2))
-                    .until(() -> {
-                        assertThatThrownBy(() -> successor.append(tag + 0, "lost"))
-                                .hasMessageMatching("(MOVED|ASK) .*");
-                        return hook.isDone();
-                    });
+            eventually().pollInterval(Duration.ofMillis(2)).until(() -> {
+                assertThatThrownBy(() -> successor.append(tag + 0, "lost")).hasMessageMatching("(MOVED|ASK) .*");
+                return hook.isDone();
+            });
             assertThatThrownBy(() -> successor.get(tag + 0)).hasMessageStartingWith("ASK");
         }
         assertThat(hook.join()).isZero();
         // Redis 7.0 forgets the owner of an importing slot when it learns of the demotion.
-        await().atMost(Duration.ofSeconds(60)).until(() -> to.clusterNodes().contains("slave " + replica.id()));
+        eventually().until(() -> to.clusterNodes(), seen -> seen.contains("slave " + replica.id()));
         finish();
         assertThat(to.clusterCountKeysInSlot(slot)).isEqualTo(50);
     }
@@ -269,7 +265,7 @@ class SlotReversalIT {
     }
 
     private MigrationRefusedException moveUntilRefused() {
-        return await().atMost(Duration.ofSeconds(60))
+        return eventually()
                 .pollInSameThread()
                 .until(() -> refusalOf(move()), Optional::isPresent)
                 .orElseThrow();
@@ -286,7 +282,7 @@ class SlotReversalIT {
 
     /** Executes the planner's steps for unfinished migrations, with the test's limit for keys. */
     private void finish() {
-        await().atMost(Duration.ofSeconds(60)).until(() -> {
+        eventually().until(() -> {
             for (var step : shards.plan().steps()) {
                 if (step instanceof MoveSlots move && move.isBegun()) {
                     refusalOf(new MoveSlots(move.from(), move.to(), move.slots(), List.of(), LARGEST_KEY, "test"));
@@ -305,7 +301,7 @@ class SlotReversalIT {
                 .findFirst()
                 .orElseThrow();
         try (Jedis copy = shards.open(replica.pod())) {
-            await().atMost(Duration.ofSeconds(60)).until(() -> copy.clusterCountKeysInSlot(slot) == keys);
+            eventually().until(() -> copy.clusterCountKeysInSlot(slot), seen -> seen == keys);
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -45,7 +46,6 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 class SwitchoverIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final List<String> DATA = List.of("shop-0", "shop-1", "shop-2");
     private static final List<String> SENTINELS = List.of("shop-sentinel-0", "shop-sentinel-1", "shop-sentinel-2");
 
@@ -68,8 +68,7 @@ class SwitchoverIT {
     void form() throws Exception {
         pods = new LocalPods(directory, cluster);
         Stream.concat(SENTINELS.stream(), DATA.stream()).forEach(pods::start);
-        await("two nodes follow the first")
-                .atMost(PATIENCE)
+        eventually("two nodes follow the first")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     follow("shop-0");
@@ -88,16 +87,15 @@ class SwitchoverIT {
                                 "auth-pass", LocalPods.USERS.internal().of(Owner.SENTINEL)));
             }
         }
-        await("every sentinel would promote both replicas").atMost(PATIENCE).until(() -> view().sentinels().stream()
-                .allMatch(sentinel -> sentinel.watch()
+        eventually("every sentinel would promote both replicas")
+                .until(() -> view().sentinels().stream().allMatch(sentinel -> sentinel.watch()
                         .map(Watch::candidates)
                         .map(all -> all.size() == 2)
                         .orElse(false)));
     }
 
     private Jedis awaitSentinel(String pod) {
-        return await(pod + " answers")
-                .atMost(PATIENCE)
+        return eventually(pod + " answers")
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> connections.sentinel(pods.ip(pod), credentials), jedis -> "PONG".equals(jedis.ping()));
     }
@@ -164,13 +162,13 @@ class SwitchoverIT {
                 Jedis sentinel = connections.sentinel(pods.ip("shop-sentinel-0"), credentials)) {
             WriteFence gate = new WriteFence();
             gate.pause(primary);
-            await("the replicas catch up")
-                    .atMost(PATIENCE)
-                    .until(() -> view().nodes().stream()
+            eventually("the replicas catch up")
+                    .until(
+                            () -> view().nodes().stream()
                                     .map(node -> node.data().offset())
                                     .distinct()
-                                    .count()
-                            == 1);
+                                    .count(),
+                            seen -> seen == 1);
             gate.demandReplicas(primary);
             sentinel.sentinelFailover("shop");
         }
@@ -209,16 +207,16 @@ class SwitchoverIT {
                 Jedis replica = connections.redis(pods.ip("shop-1"), credentials)) {
             pods.kill("shop-2");
             replica.replicaof("127.0.0.1", 1);
-            await("no replica is connected").atMost(PATIENCE).until(() -> primary.info("replication")
-                    .contains("connected_slaves:0"));
+            eventually("no replica is connected")
+                    .until(() -> primary.info("replication"), seen -> seen.contains("connected_slaves:0"));
             for (String pod : SENTINELS) {
                 try (Jedis sentinel = awaitSentinel(pod)) {
                     sentinel.sentinelReset("shop");
                 }
             }
             replica.replicaof(pods.ip("shop-0"), 6379);
-            await("the replica is in sync").atMost(PATIENCE).until(() -> primary.info("replication")
-                    .contains("state=online"));
+            eventually("the replica is in sync")
+                    .until(() -> primary.info("replication"), seen -> seen.contains("state=online"));
             CompletableFuture<Long> written = write();
 
             assertThat(pods.run("shop-0", "hand-over-sentinel.sh")).isZero();
@@ -272,8 +270,8 @@ class SwitchoverIT {
     void aPrimaryEndsSoonWhenAllPodsGo() {
         CompletableFuture<Integer> handOver =
                 CompletableFuture.supplyAsync(() -> pods.run("shop-0", "hand-over-sentinel.sh"));
-        await("a sentinel is asked").atMost(PATIENCE).until(() -> pods.log("shop-0")
-                .contains("to promote a replica"));
+        eventually("a sentinel is asked")
+                .until(() -> pods.log("shop-0"), seen -> seen.contains("to promote a replica"));
         Stream.concat(SENTINELS.stream(), DATA.stream().skip(1)).forEach(pods::kill);
 
         assertThat(handOver).as(pods.log("shop-0")).succeedsWithin(Duration.ofSeconds(10));
@@ -286,12 +284,11 @@ class SwitchoverIT {
         link.getOutputStream().write("PSYNC ? -1\r\n".getBytes(UTF_8));
         try (Jedis primary = connections.redis(pods.ip("shop-0"), credentials);
                 Jedis sentinel = connections.sentinel(pods.ip("shop-sentinel-2"), credentials)) {
-            await("the link is online").atMost(PATIENCE).until(() -> primary.info("replication")
-                    .contains("port=0,state=online"));
+            eventually("the link is online")
+                    .until(() -> primary.info("replication"), seen -> seen.contains("port=0,state=online"));
             sentinel.sentinelReset("shop"); // Otherwise it asks for the replicas only every 10 s.
-            await("the sentinel lists the link")
-                    .atMost(PATIENCE)
-                    .until(() -> sentinel.sentinelReplicas("shop").size() == 3);
+            eventually("the sentinel lists the link")
+                    .until(() -> sentinel.sentinelReplicas("shop").size(), seen -> seen == 3);
         }
     }
 
@@ -340,9 +337,8 @@ class SwitchoverIT {
 
     private void assertNothingIsLost(CompletableFuture<Long> written) {
         long acknowledged =
-                written.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-        ClusterView after = await("there is one primary, and the old one follows it")
-                .atMost(PATIENCE)
+                written.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+        ClusterView after = eventually("there is one primary, and the old one follows it")
                 .until(
                         this::view,
                         view -> view.nodes().stream()

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
@@ -98,23 +98,16 @@ class UnevenScaleInIT {
 
     /** Executes slot migrations until the planner has none left. */
     private static void moveAll(LocalShards shards, PlanExecution execution) {
-        await("no more slots move")
-                .atMost(Duration.ofSeconds(90))
-                .pollInSameThread()
-                .until(() -> {
-                    BlockedSlots blocked = execution.blockedSlots(shards.credentials.clusterUid());
-                    Plan plan = ShardsPlanner.plan(new ShardsView(shards.view().nodes(), blocked), shards.spec());
-                    List<Step> moves = plan.steps().stream()
-                            .filter(MoveSlots.class::isInstance)
-                            .toList();
-                    PlanExecution.Outcome outcome = execution.execute(
-                            new Plan(plan.primary(), moves, plan.problems()), "shop", shards.credentials, List.of());
-                    assertThat(outcome.failure()).isEmpty();
-                    return shards.node("shop-3")
-                            .slots()
-                            .without(blocked.slots())
-                            .isEmpty();
-                });
+        eventually("no more slots move").pollInSameThread().until(() -> {
+            BlockedSlots blocked = execution.blockedSlots(shards.credentials.clusterUid());
+            Plan plan = ShardsPlanner.plan(new ShardsView(shards.view().nodes(), blocked), shards.spec());
+            List<Step> moves =
+                    plan.steps().stream().filter(MoveSlots.class::isInstance).toList();
+            PlanExecution.Outcome outcome = execution.execute(
+                    new Plan(plan.primary(), moves, plan.problems()), "shop", shards.credentials, List.of());
+            assertThat(outcome.failure()).isEmpty();
+            return shards.node("shop-3").slots().without(blocked.slots()).isEmpty();
+        });
     }
 
     private static void setLimit(LocalShards shards, String limit) {

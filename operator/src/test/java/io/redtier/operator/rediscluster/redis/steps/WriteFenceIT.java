@@ -1,14 +1,13 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.operator.rediscluster.config.MinReplicas;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +18,6 @@ import redis.clients.jedis.Jedis;
 /** The fence of a switchover on a primary with one replica, together with the other users of its directives. */
 class WriteFenceIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final MinReplicas UNFENCED = MinReplicas.of(0);
     private static final MinReplicas MIGRATION = UNFENCED.withMigrationFence(42);
 
@@ -33,7 +31,7 @@ class WriteFenceIT {
         replica = RedisProcess.start(
                 second, "--replicaof", server.host(), server.address().replaceAll(".*:", ""));
         primary = server.connect();
-        await().atMost(PATIENCE).until(() -> primary.info("replication").contains("state=online"));
+        eventually().until(() -> primary.info("replication"), seen -> seen.contains("state=online"));
     }
 
     @AfterEach
@@ -53,7 +51,7 @@ class WriteFenceIT {
         try (Jedis successor = replica.connect()) {
             successor.replicaofNoOne();
         }
-        await().atMost(PATIENCE).until(() -> primary.info("replication").contains("connected_slaves:0"));
+        eventually().until(() -> primary.info("replication"), seen -> seen.contains("connected_slaves:0"));
 
         assertThatThrownBy(() -> primary.set("key", "lost")).hasMessageStartingWith("NOREPLICAS");
         fence.open(primary);
