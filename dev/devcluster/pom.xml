@@ -87,7 +87,7 @@
       <artifactId>redtier-testredis</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
-      <!-- Only for its annotations. -->
+      <!-- Only for its annotations and waits. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -1,8 +1,8 @@
 package io.redtier.crds;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +17,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.devcluster.realapi.RealApiServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealApiServerIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern VALUE =
             Pattern.compile("(Invalid value): ((\"([^\"\\\\]|\\\\.)*\"|-?[\\d.]+|true|false|null): )?");
 
@@ -68,8 +66,7 @@ class RealApiServerIT {
                     () -> "the cluster has " + definition.getMetadata().getName() + " already, which stays as it is");
             client.resource(definition).create();
             defined.add(definition);
-            await(definition.getMetadata().getName() + " is established")
-                    .atMost(PATIENCE)
+            eventually(definition.getMetadata().getName() + " is established")
                     .until(() -> client.resource(definition).get().getStatus().getConditions().stream()
                             .anyMatch(condition -> condition.getType().equals("Established")
                                     && condition.getStatus().equals("True")));

@@ -1,7 +1,7 @@
 package io.redtier.apps;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.Programs;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowingConsumer;
@@ -133,7 +132,7 @@ class AddRedtierPageIT {
                 assertThat(running.send("POST", "/orders/7").body()).isEqualTo("paid 7");
                 assertThat(redis.exists(lock)).as("the lock is still held").isFalse();
 
-                await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(jar.output())
+                eventually().untilAsserted(() -> assertThat(jar.output())
                         .as("output on %s", jar.java())
                         .containsOnlyOnce("Thank you for order 7.")
                         .containsOnlyOnce("Thank you for order 8."));
@@ -180,9 +179,11 @@ class AddRedtierPageIT {
 
             shop.replace("k8s/shop.yaml", "limit: 20", "limit: 0");
             AtomicInteger user = new AtomicInteger();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() ->
-                            running.get("/reports/" + user.incrementAndGet()).statusCode() != 200);
+            eventually()
+                    .until(
+                            () -> running.get("/reports/" + user.incrementAndGet())
+                                    .statusCode(),
+                            seen -> seen != 200);
         }
     }
 

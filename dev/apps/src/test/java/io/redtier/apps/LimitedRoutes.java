@@ -1,6 +1,6 @@
 package io.redtier.apps;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
@@ -9,7 +9,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,9 +99,9 @@ final class LimitedRoutes implements AutoCloseable {
     }
 
     static void awaitResponse(int port, String path, String text) {
-        await().atMost(Duration.ofMinutes(2))
+        eventually()
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> send(port, "GET", path, "").contains(text));
+                .until(() -> send(port, "GET", path, ""), seen -> seen.contains(text));
     }
 
     /** Sends the very bytes of a request, which an HTTP client would normalize or refuse, and returns the response. */

@@ -1,7 +1,8 @@
 package io.redtier.apps;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * An application in a folder of its own, run by Maven or from its jar as a page says.
@@ -71,8 +71,8 @@ record PageApp(Path folder, Path repository, String policies, String arguments, 
         Path output = folder.resolve("output.txt");
         Running running = new Running(builder(port, output).start(), port);
         try {
-            await().alias("the application answers; it printed " + output)
-                    .atMost(Duration.ofMinutes(4))
+            eventually("the application answers; it printed " + output)
+                    .atMost(LIMIT.multipliedBy(2))
                     .until(running::answersOrEnds);
             assertThat(running.process().isAlive()).as(() -> text(output)).isTrue();
             return running;

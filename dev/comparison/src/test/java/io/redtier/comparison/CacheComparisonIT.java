@@ -1,7 +1,7 @@
 package io.redtier.comparison;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
@@ -112,7 +112,7 @@ class CacheComparisonIT {
 
     /** Waits until each instance gets a value that the other has cached, so that each seed starts with a working cache. */
     private static void awaitCaching() {
-        await("both instances use the cache").atMost(Duration.ofSeconds(60)).until(() -> {
+        eventually("both instances use the cache").until(() -> {
             String key = UUID.randomUUID().toString();
             cached.get(0).queries().bounded(key, () -> "stored");
             return cached.get(1).queries().bounded(key, () -> "missed").equals("stored");

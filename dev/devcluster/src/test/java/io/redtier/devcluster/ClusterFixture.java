@@ -1,6 +1,7 @@
 package io.redtier.devcluster;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,7 +27,6 @@ import java.util.function.Predicate;
 
 /** One namespace of a running cluster, seen from a test. */
 final class ClusterFixture {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final EmbeddedCluster cluster;
     private final String namespace;
@@ -85,8 +85,7 @@ final class ClusterFixture {
     }
 
     Pod awaitPod(String name, String what, Predicate<Pod> condition) {
-        return await(what)
-                .atMost(PATIENCE)
+        return eventually(what)
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> pod(name), pod -> pod != null && pod.getStatus() != null && condition.test(pod));
     }
@@ -104,8 +103,7 @@ final class ClusterFixture {
 
     /** Waits for the condition; a connection that fails meanwhile only says that it is not met yet. */
     void awaitTrue(String what, Callable<Boolean> condition) {
-        await(what)
-                .atMost(PATIENCE)
+        eventually(what)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(condition);
@@ -113,8 +111,7 @@ final class ClusterFixture {
 
     /** Waits until the Redis behind an address answers so: a Service follows readiness, and data are loaded after a start. */
     void awaitAnswer(String host, String command, String answer) {
-        await(host + " answers " + command + " by " + answer)
-                .atMost(PATIENCE)
+        eventually(host + " answers " + command + " by " + answer)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> redis(host, command), answer::equals);
     }
@@ -146,7 +143,7 @@ final class ClusterFixture {
     /** Sends one command to a Redis and returns the first line of the answer's payload, {@code $-1} for none. */
     static String redis(String host, String command) throws IOException {
         try (Socket socket = new Socket(host, 6379)) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) LIMIT.toMillis());
             socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
             BufferedReader answer =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));

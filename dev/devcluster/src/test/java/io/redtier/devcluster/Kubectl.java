@@ -1,5 +1,6 @@
 package io.redtier.devcluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -60,9 +61,9 @@ final class Kubectl {
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();
-        if (!process.waitFor(60, TimeUnit.SECONDS)) {
+        if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException("kubectl " + String.join(" ", arguments) + " did not end within 60 s; it printed: "
+            throw new IOException("kubectl " + String.join(" ", arguments) + " did not end in time; it printed: "
                     + Files.readString(out, StandardCharsets.UTF_8));
         }
         return new Result(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));

@@ -1,6 +1,7 @@
 package io.redtier.devcluster;
 
 import static io.redtier.devcluster.ClusterFixture.redis;
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -95,7 +96,7 @@ class PartitionIT {
                 .writingOutput(out)
                 .writingError(out)
                 .exec(command)) {
-            int code = exec.exitCode().get(60, TimeUnit.SECONDS);
+            int code = exec.exitCode().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
             return new Output(code, out.toString(StandardCharsets.UTF_8).strip());
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new AssertionError("no end of " + String.join(" ", command), e);

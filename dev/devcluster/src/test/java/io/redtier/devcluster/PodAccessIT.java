@@ -1,6 +1,7 @@
 package io.redtier.devcluster;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.testredis.Slow;
@@ -32,8 +33,6 @@ class PodAccessIT {
     static final EmbeddedClusterExtension CLUSTER = new EmbeddedClusterExtension(EmbeddedCluster.builder());
 
     private static final Pattern FORWARDING = Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d+) -> 6379");
-
-    private static final int PATIENCE_MILLIS = 60_000;
 
     @TempDir
     static Path scratch;
@@ -213,7 +212,7 @@ class PodAccessIT {
 
     private static Socket connect(int port) throws IOException {
         Socket socket = new Socket("127.0.0.1", port);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout((int) LIMIT.toMillis());
         return socket;
     }
 

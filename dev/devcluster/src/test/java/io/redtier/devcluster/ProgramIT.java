@@ -1,7 +1,8 @@
 package io.redtier.devcluster;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -17,7 +18,6 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +67,7 @@ class ProgramIT {
 
         program.destroy();
 
-        assertThat(program.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(program.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(program.exitValue()).isZero();
         assertThat(containers).noneMatch(ProcessHandle::isAlive);
         try (var left = Files.list(folder)) {
@@ -85,8 +85,8 @@ class ProgramIT {
 
         program.destroyForcibly();
 
-        await("containers die with the program").atMost(Duration.ofSeconds(30)).until(() -> containers.stream()
-                .noneMatch(ProcessHandle::isAlive));
+        eventually("containers die with the program")
+                .until(() -> containers.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     private static List<ProcessHandle> runAPod(Process program) throws IOException {
@@ -111,15 +111,14 @@ class ProgramIT {
                             .endSpec()
                             .build())
                     .create();
-            await("the pod runs").atMost(Duration.ofSeconds(60)).until(() -> {
+            eventually("the pod runs").until(() -> {
                 var pod =
                         client.pods().inNamespace("default").withName("sleeper").get();
                 return pod.getStatus() != null
                         && "Running".equals(pod.getStatus().getPhase());
             });
         }
-        return await("bubblewrap and what it runs")
-                .atMost(Duration.ofSeconds(30))
+        return eventually("bubblewrap and what it runs")
                 .until(() -> program.descendants().toList(), found -> found.size() == EXPECTED_PROCESSES);
     }
 

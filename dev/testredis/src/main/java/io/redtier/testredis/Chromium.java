@@ -1,6 +1,6 @@
 package io.redtier.testredis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,6 @@ public final class Chromium implements AutoCloseable {
     private static final String SETTING = "CHROMIUM";
 
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
-    private static final Duration START = Duration.ofSeconds(60);
     private static final long ANSWER_SECONDS = 120;
 
     private final ObjectMapper json = new ObjectMapper();
@@ -95,16 +93,14 @@ public final class Chromium implements AutoCloseable {
 
     private WebSocket connect() {
         Path portFile = folder.resolve("DevToolsActivePort");
-        String port = await("the port of Chromium")
-                .atMost(START)
+        String port = eventually("the port of Chromium")
                 .ignoreExceptions()
                 .until(() -> Files.readAllLines(portFile), lines -> lines.size() == 2)
                 .get(0);
         HttpClient client = HttpClient.newHttpClient();
         HttpRequest tabList = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json/list"))
                 .build();
-        JsonNode tabs = await("the first tab")
-                .atMost(START)
+        JsonNode tabs = eventually("the first tab")
                 .ignoreExceptions()
                 .until(
                         () -> json.readTree(client.send(tabList, HttpResponse.BodyHandlers.ofString())
@@ -188,7 +184,7 @@ public final class Chromium implements AutoCloseable {
         kill();
         Runtime.getRuntime().removeShutdownHook(closer);
         // A helper of it may still be writing there.
-        await("the files of Chromium are gone").atMost(START).ignoreExceptions().until(() -> {
+        eventually("the files of Chromium are gone").ignoreExceptions().until(() -> {
             if (Files.exists(folder)) {
                 try (Stream<Path> files = Files.walk(folder)) {
                     for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

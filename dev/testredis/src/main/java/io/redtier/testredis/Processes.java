@@ -1,6 +1,6 @@
 package io.redtier.testredis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,10 +41,9 @@ public final class Processes {
         }
         STARTED.removeIf(earlier -> !earlier.isAlive());
         STARTED.add(process);
-        await("the server with the log " + log + " answers")
+        eventually("the server with the log " + log + " answers")
                 .dontCatchUncaughtExceptions()
                 .pollInterval(Duration.ofMillis(20))
-                .atMost(Duration.ofSeconds(60))
                 .ignoreExceptionsInstanceOf(JedisException.class)
                 .until(() -> {
                     try (Jedis redis = connect.get()) {

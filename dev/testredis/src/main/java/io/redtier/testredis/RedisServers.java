@@ -1,6 +1,6 @@
 package io.redtier.testredis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 
 /** Real redis-server and sentinel processes on free loopback ports, all killed at the end, also if the JVM is ended. */
@@ -94,7 +93,7 @@ public final class RedisServers implements AutoCloseable {
     }
 
     public static void awaitInSync(Server replica) {
-        await("the replica is in sync").atMost(60, TimeUnit.SECONDS).until(() -> {
+        eventually("the replica is in sync").until(() -> {
             try (Jedis redis = replica.connect()) {
                 return redis.info("replication").contains("master_link_status:up");
             }
@@ -117,7 +116,7 @@ public final class RedisServers implements AutoCloseable {
             sentinels.add(sentinel(name, primary));
         }
         for (Server sentinel : sentinels) {
-            await("the sentinels know all nodes").atMost(60, TimeUnit.SECONDS).until(() -> {
+            eventually("the sentinels know all nodes").until(() -> {
                 try (Jedis redis = sentinel.connect()) {
                     return redis.sentinelSentinels(name).size() == 2
                             && redis.sentinelReplicas(name).size() == replicas;

@@ -1,10 +1,9 @@
 package io.redtier.testredis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -18,8 +17,7 @@ class RedisProcessIT {
                 RedisProcess replica =
                         RedisProcess.withPassword(directory, "secret", "--replicaof", primary.host(), "6379");
                 Jedis redis = primary.connect()) {
-            String replication = await().atMost(Duration.ofSeconds(60))
-                    .until(() -> redis.info("replication"), info -> info.contains(":ip="));
+            String replication = eventually().until(() -> redis.info("replication"), info -> info.contains(":ip="));
 
             assertThat(replication).contains(":ip=" + replica.host() + ",");
         }

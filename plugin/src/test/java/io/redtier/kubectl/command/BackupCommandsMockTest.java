@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.backup.RedisBackup;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,8 +130,7 @@ class BackupCommandsMockTest extends CommandFixture {
     }
 
     private static RedisBackup awaitBackup() {
-        return Awaitility.await()
-                .atMost(PATIENCE)
+        return eventually()
                 .until(
                         () -> client().resources(RedisBackup.class)
                                 .inNamespace("default")

@@ -1,5 +1,7 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.devcluster.EmbeddedCluster;
@@ -13,13 +15,11 @@ import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs {@code cli} as a process, because kubectl inherits its standard streams. */
 class CliIT {
     private static final String IMAGE = "redis:7.0";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @RegisterExtension
     static final EmbeddedClusterExtension KUBERNETES = kubernetes();
@@ -98,13 +97,13 @@ class CliIT {
     void showsNoPasswordAndStopsTheClientWithThePlugin() throws Exception {
         Process plugin = start("", "shop", "--", "BLPOP", "nothing", "0");
         try {
-            Awaitility.await().atMost(PATIENCE).until(CliIT::blockedProcesses, lines -> lines.stream()
+            eventually().until(CliIT::blockedProcesses, lines -> lines.stream()
                     .anyMatch(line -> line.matches("\\S*redis-cli .*")));
             assertThat(blockedProcesses()).noneMatch(line -> line.contains(CliPods.PASSWORD));
         } finally {
             plugin.destroyForcibly();
         }
-        Awaitility.await().atMost(PATIENCE).until(CliIT::blockedProcesses, List::isEmpty);
+        eventually().until(CliIT::blockedProcesses, List::isEmpty);
     }
 
     @Test
@@ -116,9 +115,7 @@ class CliIT {
         pods.awaitAddress("wide-1");
         assertThat(cli(join, "wide", "--pod=wide-1")).isEqualTo(new Result(0, "OK\nOK\n", ""));
 
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .until(() -> cli("", "wide", "--", "SET", "key", "1"), new Result(0, "OK\n", "")::equals);
+        eventually().until(() -> cli("", "wide", "--", "SET", "key", "1"), new Result(0, "OK\n", "")::equals);
     }
 
     @Slow
@@ -151,7 +148,7 @@ class CliIT {
     private Result cli(String input, String... arguments) throws IOException, InterruptedException {
         Process process = start(input, arguments);
         try {
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .as("the plugin exits")
                     .isTrue();
             return new Result(

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,8 +33,6 @@ abstract class CommandFixture {
           conditions:
             - {type: Ready, status: "True", reason: Serving, message: all serve, lastTransitionTime: "2026-01-01T00:00:00Z"}
         """;
-
-    static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     static Path folder;

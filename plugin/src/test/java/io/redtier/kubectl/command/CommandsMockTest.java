@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -7,7 +8,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.kubectl.command.Program.Result;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +50,7 @@ class CommandsMockTest extends CommandFixture {
     @Test
     void aFailoverIsAskedForAndAwaited() throws InterruptedException {
         Thread operator = new Thread(() -> {
-            Awaitility.await().atMost(PATIENCE).until(() -> annotation("redtier.io/failover") != null);
+            eventually().until(() -> annotation("redtier.io/failover") != null);
             report(
                     SHOP.replace("Primary", "Other")
                             .replace("Replica", "Primary")
@@ -130,7 +130,7 @@ class CommandsMockTest extends CommandFixture {
         report(asking.replace("=ID", "=" + id), RedisCluster.class);
 
         CompletableFuture<Result> result = kubectl.start("approve", "shop", id, "--yes");
-        Awaitility.await().atMost(PATIENCE).until(() -> result.isDone() || annotation("redtier.io/approve") != null);
+        eventually().until(() -> result.isDone() || annotation("redtier.io/approve") != null);
         report(next == null ? SHOP : asking.replace("=ID", "=" + next), RedisCluster.class);
 
         assertThat(result.join().exitCode()).isEqualTo(exitCode);

@@ -1,7 +1,7 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -59,7 +59,7 @@ class OutdatedStatusMockTest extends CommandFixture {
         report(SHOP + "  operatorLease: kube-system/other\n", RedisCluster.class);
 
         CompletableFuture<Result> status = start("status");
-        await().atMost(PATIENCE).until(() -> {
+        eventually().until(() -> {
             renew("other", Duration.ofHours(1));
             return status.isDone();
         });

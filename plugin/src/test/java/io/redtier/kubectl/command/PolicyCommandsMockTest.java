@@ -1,5 +1,6 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The commands for policies. The test plays the operator. */
@@ -35,8 +35,7 @@ class PolicyCommandsMockTest extends CommandFixture {
     void aCacheIsEmptiedOnceTheOperatorSaysSo() throws InterruptedException {
         client().resource(read(CATALOG, CachePolicy.class)).create();
         Thread operator = new Thread(() -> {
-            String request = Awaitility.await()
-                    .atMost(PATIENCE)
+            String request = eventually()
                     .until(
                             () -> client().resource(read(CATALOG, CachePolicy.class))
                                     .get()
@@ -88,8 +87,7 @@ class PolicyCommandsMockTest extends CommandFixture {
         stored.create();
         CompletableFuture<String> operator = CompletableFuture.supplyAsync(
                 () -> {
-                    String request = Awaitility.await()
-                            .atMost(PATIENCE)
+                    String request = eventually()
                             .until(
                                     () -> stored.get()
                                             .getMetadata()

@@ -1,7 +1,7 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.Promotion;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -76,8 +76,7 @@ class PromoteMockTest extends CommandFixture {
             Promotion request, String cluster, String status, String reason, String message) {
         return CompletableFuture.runAsync(
                 () -> {
-                    await().atMost(PATIENCE)
-                            .until(() -> copy().getSpec().getSource().getPromote() == request);
+                    eventually().until(() -> copy().getSpec().getSource().getPromote(), seen -> seen == request);
                     String generation = copy().getMetadata().getGeneration().toString();
                     report(
                             cluster

@@ -1,11 +1,11 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.CachePolicy;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class QueueCommandsMockTest extends CommandFixture {
     private CompletableFuture<String> answer(String fields) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    String request = Awaitility.await().atMost(PATIENCE).until(this::annotation, Objects::nonNull);
+                    String request = eventually().until(this::annotation, Objects::nonNull);
                     String name = request.substring(0, request.indexOf("/mails/")) + "/mails";
                     reportStatus("{queueRequest: {request: '" + name + "', completionTime: '2030-01-01T00:00:00Z', "
                             + fields + "}}");
@@ -130,7 +130,7 @@ class QueueCommandsMockTest extends CommandFixture {
     @Test
     void retriesTheRemainingJobsAfterAnUnknownOne() {
         CompletableFuture<String> second = answer("processed: 0").thenCompose(first -> {
-            Awaitility.await().atMost(PATIENCE).until(() -> !first.equals(annotation()));
+            eventually().until(() -> !first.equals(annotation()));
             return answer("processed: 1");
         });
 

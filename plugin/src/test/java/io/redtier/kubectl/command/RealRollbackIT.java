@@ -1,8 +1,8 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.client.Config;
@@ -55,7 +55,7 @@ class RealRollbackIT {
             run("patch", "crd", "redisclusters.redtier.io", "--type=json", """
                     --patch=[{"op": "remove", "path": "/spec/versions/1"}]""");
 
-            await("the API server has dropped v1").atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(
+            eventually("the API server has dropped v1").untilAsserted(() -> assertThatThrownBy(
                             () -> apply("forgotten", "v1alpha1", "a", "--server-side", "--dry-run=server"))
                     .hasMessageContaining("redtier.io/v1"));
             assertThat(plugin.run("prepare-rollback", "-A").out()).contains("Objects changed: 1.");

@@ -1,5 +1,7 @@
 package io.redtier.kubectl.command;
 
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -9,8 +11,9 @@ import io.redtier.kubectl.command.Program.Result;
 import io.redtier.kubectl.kube.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +31,8 @@ class SimultaneousRequestsMockTest extends CommandFixture {
               caches: {products: {ttl: 1h}, prices: {ttl: 1h}}
             """;
 
+    private final Set<ProcessHandle> children = ConcurrentHashMap.newKeySet();
+
     @BeforeEach
     void createPolicy() {
         client().resource(read(POLICY, CachePolicy.class)).create();
@@ -44,7 +49,8 @@ class SimultaneousRequestsMockTest extends CommandFixture {
         CompletableFuture<Result> prices = purge("prices", "1m");
 
         String first = awaitRequestOtherThan("");
-        Awaitility.await().during(Duration.ofSeconds(1)).until(this::request, first::equals);
+        throughout(Duration.ofSeconds(1), this::kubectlCalls, () -> assertThat(request())
+                .isEqualTo(first));
         answer(first);
         answer(awaitRequestOtherThan(first));
 
@@ -110,7 +116,8 @@ class SimultaneousRequestsMockTest extends CommandFixture {
         String request = awaitRequestOtherThan("");
 
         reportTrouble("RecoveryPurgeFailed");
-        Awaitility.await().during(Duration.ofSeconds(2)).until(() -> !purge.isDone());
+        throughout(Duration.ofSeconds(2), this::kubectlCalls, () -> assertThat(purge)
+                .isNotDone());
         answer(request);
 
         assertThat(purge.join().exitCode()).isEqualTo(ExitCode.OK);
@@ -149,15 +156,19 @@ class SimultaneousRequestsMockTest extends CommandFixture {
         return kubectl.start("purge", "catalog", cache, "--yes", "--timeout=" + timeout);
     }
 
+    /** Counts the processes seen so far. The plugin starts one for each poll. */
+    private int kubectlCalls() {
+        ProcessHandle.current().children().forEach(children::add);
+        return children.size();
+    }
+
     private String request() {
         CachePolicy policy = client().resource(read(POLICY, CachePolicy.class)).get();
         return policy.getMetadata().getAnnotations().getOrDefault("redtier.io/empty", "");
     }
 
     private String awaitRequestOtherThan(String earlier) {
-        return Awaitility.await()
-                .atMost(Duration.ofSeconds(40))
-                .until(this::request, value -> !value.isEmpty() && !value.equals(earlier));
+        return eventually().until(this::request, value -> !value.isEmpty() && !value.equals(earlier));
     }
 
     private static void answer(String request) {

@@ -1,8 +1,8 @@
 package io.redtier.kubectl.gateway;
 
 import static io.redtier.kubectl.gateway.EdgePolicy.HOST;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.redtier.kubectl.gateway.EdgePolicy.Limit;
@@ -21,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +110,7 @@ class GatewayWiringIT {
         service = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(service::destroyForcibly));
         InetSocketAddress check = new InetSocketAddress(host, 8080);
-        await("the rate limit service counts; see target/GatewayWiringIT-service.log")
-                .atMost(Duration.ofMinutes(2))
+        eventually("the rate limit service counts; see target/GatewayWiringIT-service.log")
                 .failFast(() -> !service.isAlive())
                 .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                 .until(() -> Exchange.send(

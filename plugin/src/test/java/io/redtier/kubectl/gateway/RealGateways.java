@@ -1,7 +1,7 @@
 package io.redtier.kubectl.gateway;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -73,8 +72,7 @@ final class RealGateways implements AutoCloseable {
         InetSocketAddress address = new InetSocketAddress(host, port(gateway, policy));
         if (started.add(gateway)) {
             Process process = start(gateway);
-            await(gateway + " serves requests")
-                    .atMost(Duration.ofMinutes(2))
+            eventually(gateway + " serves requests")
                     .failFast(() -> {
                         if (!process.isAlive()) {
                             throw new AssertionError(Files.readString(log(gateway)));
@@ -82,9 +80,10 @@ final class RealGateways implements AutoCloseable {
                     })
                     .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                     // Traefik answers 404 until it has loaded its routers.
-                    .until(() -> Exchange.send(host, address, "GET /", List.of("Host: ready"), 0)
-                                    .status()
-                            != 404);
+                    .until(
+                            () -> Exchange.send(host, address, "GET /", List.of("Host: ready"), 0)
+                                    .status(),
+                            seen -> seen != 404);
         }
         return address;
     }

@@ -1,6 +1,7 @@
 package io.redtier.devcluster.apiserver;
 
 import static io.redtier.testredis.Programs.assumeInstalled;
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -75,9 +76,9 @@ class KubectlIT {
         builder.environment().put("KUBECONFIG", server.kubeconfig().toString());
         builder.environment().put("HOME", directory.toString());
         Process process = builder.start();
-        if (!process.waitFor(120, TimeUnit.SECONDS)) {
+        if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException("kubectl " + String.join(" ", arguments) + " did not end within 120 s");
+            throw new IOException("kubectl " + String.join(" ", arguments) + " did not end in time");
         }
         return new Result(
                 process.exitValue(),

@@ -1,5 +1,6 @@
 package io.redtier.devcluster.apiserver;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -9,13 +10,11 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,9 +87,7 @@ class WatchMockTest {
         IntStream.range(0, writers).parallel().forEach(writer -> IntStream.range(0, each)
                 .forEach(i -> client.resource(map("load-" + writer + "-" + i)).create()));
         for (Recorder recorder : recorders) {
-            Awaitility.await("all events")
-                    .atMost(Duration.ofSeconds(90))
-                    .until(() -> recorder.versions.size() >= writers * each);
+            eventually("all events").until(() -> recorder.versions.size(), seen -> seen >= writers * each);
             assertThat(recorder.closed).isNotDone();
             assertThat(recorder.versions).hasSize(writers * each).isSorted().doesNotHaveDuplicates();
         }

@@ -1,7 +1,7 @@
 package io.redtier.devcluster.client;
 
 import static io.redtier.devcluster.client.DaemonThreads.daemon;
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -27,6 +27,6 @@ class PeriodicTaskTest {
             throw new IllegalStateException("not now");
         });
 
-        await().until(() -> turns.get() > 2);
+        eventually().until(turns::get, seen -> seen > 2);
     }
 }

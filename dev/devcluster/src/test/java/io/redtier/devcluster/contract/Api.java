@@ -1,6 +1,7 @@
 package io.redtier.devcluster.contract;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.LIMIT;
+import static io.redtier.testredis.Waits.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -35,7 +35,6 @@ final class Api implements AutoCloseable {
     static final String MERGE_PATCH = "application/merge-patch+json";
     static final String STRATEGIC_PATCH = "application/strategic-merge-patch+json";
     static final String APPLY = "application/apply-patch+yaml";
-    static final Duration PATIENCE = Duration.ofSeconds(60);
 
     static final ObjectMapper TREES = new ObjectMapper();
     private static final ObjectMapper YAML = new YAMLMapper();
@@ -61,7 +60,7 @@ final class Api implements AutoCloseable {
                     // What the embedded server speaks, so that both are asked alike.
                     .version(HttpClient.Version.HTTP_1_1)
                     .sslContext(SSLUtils.sslContext(config))
-                    .connectTimeout(PATIENCE)
+                    .connectTimeout(LIMIT)
                     .build();
             String name = hint.replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT) + "-" + suffix();
             String token = config.getOauthToken() == null ? config.getAutoOAuthToken() : config.getOauthToken();
@@ -83,9 +82,8 @@ final class Api implements AutoCloseable {
         postForAll("/api/v1/namespaces", "{metadata: {name: " + name + "}}").ok();
         String accounts = "/api/v1/namespaces/" + name + "/serviceaccounts";
         if (server.controllers()) {
-            await("the service account that pods of " + name + " need")
-                    .atMost(PATIENCE)
-                    .until(() -> get(accounts + "/default").code() == 200);
+            eventually("the service account that pods of " + name + " need")
+                    .until(() -> get(accounts + "/default").code(), seen -> seen == 200);
         } else {
             post(accounts, "{metadata: {name: default}}").ok();
         }
@@ -138,7 +136,7 @@ final class Api implements AutoCloseable {
     void define(JsonNode definition, String served) {
         postForAll("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", definition.toString())
                 .ok();
-        await(served).atMost(PATIENCE).until(() -> get(served).code() == 200);
+        eventually(served).until(() -> get(served).code(), seen -> seen == 200);
     }
 
     Answer put(String path, JsonNode object) {
@@ -190,11 +188,11 @@ final class Api implements AutoCloseable {
     }
 
     void until(String what, Callable<Boolean> condition) {
-        await(what).atMost(PATIENCE).until(condition);
+        eventually(what).until(condition);
     }
 
     void untilAsserted(String what, ThrowingRunnable assertion) {
-        await(what).atMost(PATIENCE).untilAsserted(assertion);
+        eventually(what).untilAsserted(assertion);
     }
 
     /** YAML as a tree, with the namespace filled in. */
@@ -222,7 +220,7 @@ final class Api implements AutoCloseable {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create(server.config().getMasterUrl().replaceAll("/$", "")
                                 + fill(path).replace("{", "%7B").replace("}", "%7D")))
-                .timeout(PATIENCE)
+                .timeout(LIMIT)
                 .method(
                         method,
                         body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body))

@@ -1,5 +1,6 @@
 package io.redtier.devcluster.contract;
 
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,8 +60,8 @@ final class ApiWatch implements AutoCloseable {
     }
 
     JsonNode nextOfAnyType() throws InterruptedException {
-        JsonNode event = events.poll(Api.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        assertThat(event).as("an event within %s", Api.PATIENCE).isNotNull();
+        JsonNode event = events.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(event).as("an event within %s", LIMIT).isNotNull();
         return event;
     }
 

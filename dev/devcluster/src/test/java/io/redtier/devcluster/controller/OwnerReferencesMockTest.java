@@ -1,5 +1,6 @@
 package io.redtier.devcluster.controller;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -9,9 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.testredis.NeedsLinux;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The API server alone, so that the test decides when a controller looks. */
@@ -32,8 +31,7 @@ class OwnerReferencesMockTest {
             client.resource(set)
                     .withPropagationPolicy(DeletionPropagation.ORPHAN)
                     .delete();
-            Awaitility.await("the pod is left behind")
-                    .atMost(Duration.ofSeconds(60))
+            eventually("the pod is left behind")
                     .until(() ->
                             stored(client).getMetadata().getOwnerReferences().isEmpty());
 

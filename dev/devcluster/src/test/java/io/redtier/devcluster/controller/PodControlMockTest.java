@@ -1,8 +1,8 @@
 package io.redtier.devcluster.controller;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -77,8 +77,7 @@ class PodControlMockTest {
                         assertThat(condition.getReason()).isEqualTo("FailedCreate");
                         assertThat(condition.getMessage()).isEqualTo(REFUSAL);
                     });
-            List<Event> written = await("the Event is written in the background")
-                    .atMost(Duration.ofSeconds(20))
+            List<Event> written = eventually("the Event is written in the background")
                     .until(() -> client.v1().events().inNamespace("shop").list().getItems(), found -> !found.isEmpty());
             assertThat(written)
                     .singleElement()

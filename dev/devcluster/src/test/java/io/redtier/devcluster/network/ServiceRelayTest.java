@@ -1,8 +1,8 @@
 package io.redtier.devcluster.network;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.NeedsLinux;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -59,8 +58,7 @@ class ServiceRelayTest {
     }
 
     private Socket connect() {
-        return await("the Service address answers")
-                .atMost(Duration.ofSeconds(30))
+        return eventually("the Service address answers")
                 .ignoreException(ConnectException.class)
                 .until(() -> new Socket(service.getAddress(), service.getPort()), Socket::isConnected);
     }
@@ -127,7 +125,7 @@ class ServiceRelayTest {
     }
 
     private void awaitRefusal() {
-        await("the Service address refuses").atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThatThrownBy(
+        eventually("the Service address refuses").untilAsserted(() -> assertThatThrownBy(
                         () -> new Socket(service.getAddress(), service.getPort()).close())
                 .isInstanceOf(ConnectException.class));
     }

@@ -1,8 +1,8 @@
 package io.redtier.devcluster.podnetwork;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.devcluster.network.RelayLoop;
 import io.redtier.testredis.NeedsLinux;
@@ -14,7 +14,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 @NeedsLinux
 class GateTest {
-    private static final int PATIENCE_MILLIS = 30_000;
 
     private final RelayLoop loop = new RelayLoop("gate", (text, e) -> {
         throw new AssertionError(text, e);
@@ -75,9 +73,7 @@ class GateTest {
             during.configureBlocking(false);
             assertThat(during.connect(address)).isFalse();
             inLoop(() -> gate.shut(false));
-            await("the kernel has tried again")
-                    .atMost(Duration.ofMillis(PATIENCE_MILLIS))
-                    .until(during::finishConnect);
+            eventually("the kernel has tried again").until(during::finishConnect);
             during.configureBlocking(true);
             assertThat(during.socket().getInputStream().read()).isOne();
         }

@@ -1,6 +1,6 @@
 package io.redtier.devcluster.scheduler;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.time.Clock;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,11 +80,9 @@ class SchedulerMockTest {
     }
 
     private void awaitScheduled(String pod) {
-        await(pod + " is bound")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> client.v1().events().inNamespace("shop").list().getItems().stream()
-                        .anyMatch(event -> event.getReason().equals("Scheduled")
-                                && event.getInvolvedObject().getName().equals(pod)));
+        eventually(pod + " is bound").until(() -> client.v1().events().inNamespace("shop").list().getItems().stream()
+                .anyMatch(event -> event.getReason().equals("Scheduled")
+                        && event.getInvolvedObject().getName().equals(pod)));
     }
 
     private static Pod pod(String name, String affinity) {

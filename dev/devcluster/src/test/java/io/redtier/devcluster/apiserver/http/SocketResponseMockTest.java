@@ -1,5 +1,6 @@
 package io.redtier.devcluster.apiserver.http;
 
+import static io.redtier.testredis.Waits.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.mockwebserver.http.Dispatcher;
@@ -51,7 +52,7 @@ class SocketResponseMockTest {
         try (SSLSocket socket = connect()) {
             // The key is missing.
             send(socket, UPGRADE + "\r\n");
-            assertThat(abandoned.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(abandoned.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
         assertThat(begun.getCount()).isOne();
     }
@@ -60,7 +61,7 @@ class SocketResponseMockTest {
     void itBeginsWhenTheWebSocketStands() throws Exception {
         try (SSLSocket socket = connect()) {
             send(socket, UPGRADE + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
-            assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(begun.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
         assertThat(abandoned.getCount()).isOne();
     }
