@@ -3,7 +3,8 @@ const { Queue, Worker } = require("bullmq");
 const { connect } = require("./ioredis.js");
 
 function start(way, name, handler) {
-  const connection = connect[way]({ maxRetriesPerRequest: null });
+  // After a failover, a worker can reconnect to a Redis Cluster. It takes no job until it has read the slots within this time.
+  const connection = connect[way]({ maxRetriesPerRequest: null }, { slotsRefreshTimeout: 3000 });
   const queue = new Queue(`{${name}}`, { connection }); // the braces keep a queue in one slot
   const worker = new Worker(`{${name}}`, handler, { connection, removeOnComplete: { count: 0 } });
   for (const each of [connection, queue, worker]) each.on("error", (error) => console.error(error.message));

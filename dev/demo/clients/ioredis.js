@@ -21,7 +21,8 @@ const connect = {
     sentinelTLS: options.tls,
   }),
 
-  cluster: (more) => new Cluster([address], {
+  cluster: (more, clusterOptions) => new Cluster([address], {
+    ...clusterOptions,
     redisOptions: { ...options, ...more },
     slotsRefreshInterval: 5000,
     enableReadyCheck: false, // for BullMQ: if this check fails, connect() never settles, and a worker waits for it
