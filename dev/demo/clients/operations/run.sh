@@ -17,6 +17,7 @@ supervise_php() {
   done
 }
 
+[ -z "$ONLY_NODE" ] || exec node clients.js "$@"
 node clients.js "$@" &
 python3 clients.py "$@" &
 $java JavaClients "$@" &

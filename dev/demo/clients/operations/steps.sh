@@ -3,6 +3,7 @@
 # dev/test-results.md. Sourced by that scenario; run.sh describes the clients.
 
 CLUSTERS=(cache shards named one)
+[ -z "${ONLY_NODE_CRASH:-}" ] || CLUSTERS=(shards)
 declare -A WAYS=([one]=service [cache]='service sentinels' [shards]=cluster [named]=cluster)
 OPERATIONS=()
 RESULTS=$DEMO/client-results
@@ -24,6 +25,7 @@ spec:
     env:
     - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
     - {name: HOSTNAMES, value: "$([ "$1" = named ] && echo true)"}
+    - {name: ONLY_NODE, value: "${ONLY_NODE_CRASH:-}"}
     volumeMounts: [{name: binding, mountPath: /binding, readOnly: true}, {name: binding, mountPath: /bindings/redis, readOnly: true}]
   volumes: [{name: binding, secret: {secretName: $1-binding}}]
 YAML
@@ -185,6 +187,7 @@ for name in "${CLUSTERS[@]}"; do
   [ "$name" != cache ] || replace_sentinels "$name"
   [ "$name" = one ] || operation Switchover switch_over "$name"
   operation Crash crash "$name"
+  [ -z "${ONLY_NODE_CRASH:-}" ] || break
   operation "Crash without operator" crash_without_operator "$name"
   operation "Rolling update" roll "$name"
   [ "${WAYS[$name]}" != cluster ] || operation Resharding reshard "$name"
