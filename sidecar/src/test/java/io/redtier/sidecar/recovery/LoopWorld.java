@@ -33,6 +33,7 @@ final class LoopWorld implements AutoCloseable {
 
     private static final Pattern REMAINING = Pattern.compile("\"quota\";r=(\\d+)");
 
+    /** A request that follows a miss waits for its store. With a shorter maxWait, a slow machine would load twice. */
     private static final String DOCUMENT = """
             {"schemaVersion": 1, "generation": 1,
              "workload": {"namespace": "shop", "kind": "Deployment", "name": "catalog"},
@@ -49,7 +50,8 @@ final class LoopWorld implements AutoCloseable {
                "team": {LIMIT, "keyPrefix": "rl:team:", "key": [{"from": "Query", "name": "team"}],
                         "when": {"paths": ["/limited/team"]}}}}
             """.replace("CACHE", """
-                    "cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "catalog:", "ttl": "1h"
+                    "cluster": "shop/shop", "policy": "shop/catalog", "keyPrefix": "catalog:", "ttl": "1h",
+                    "stampedeProtection": {"lease": "5m", "maxWait": "5m"}
                     """).replace("LIMIT", """
                     "cluster": "shop/shop", "policy": "shop/limits", "onRedisFailure": "Deny",
                     "algorithm": "TokenBucket", "rate": {"limit": 100, "window": "24h"}
