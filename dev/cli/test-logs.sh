@@ -33,7 +33,7 @@ keep_part_logs() {
 
 # keep_failure_logs DIRECTORY: copies Maven's log, the test reports, and the logs of the clusters and of their pods.
 keep_failure_logs() {
-  copy_new_logs "$1" "$ROOT" target/test.log "$ROOT"/{*,*/*}/target/{*-reports,*.log,*.jsonl}
+  copy_new_logs "$1" "$ROOT" target/test.log "$ROOT"/{*,*/*}/target/{*-reports,*.log,*.jsonl,chaos-clusters/*/logs}
   copy_new_logs "$1" "$STATE" "$STATE"/{.,fuzz,demo}/*.log demo/logs kubernetes-tests
   rm -f "$1/running"
 }

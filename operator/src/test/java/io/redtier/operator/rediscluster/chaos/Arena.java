@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -33,6 +34,8 @@ final class Arena implements AutoCloseable {
     Arena() {
         var settings = EmbeddedCluster.builder()
                 .plainClient()
+                // A given directory keeps the logs of the pods.
+                .directory(Path.of("target/chaos-clusters", UUID.randomUUID().toString()))
                 .crds(Path.of("../crds"))
                 .images(Path.of("src/test/resources/images.json"))
                 .nodes(3)
