@@ -23,7 +23,6 @@ import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.tls.NodeSocketFactory;
-import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -40,8 +39,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** One RedisCluster in a namespace of its own, with what tests ask of it. It is deleted when this is closed. */
 public final class ClusterUnderTest implements AutoCloseable {
-
-    public static final Duration PATIENCE = Waits.LIMIT;
 
     private static final int REPLY_MILLIS = 20_000;
     private static final Pattern QUERY_CALLS = Pattern.compile("cmdstat_(?:time|client\\|setname):calls=(\\d+)");
