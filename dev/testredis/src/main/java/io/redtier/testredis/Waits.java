@@ -35,7 +35,8 @@ public final class Waits {
      * until {@code work}, a count of operations, has grown.
      */
     public static void throughout(Duration window, Callable<? extends Number> work, ThrowingRunnable guarantee) {
-        long before = eventually().pollDelay(Duration.ZERO).until(work, count -> true).longValue();
+        long before =
+                eventually().pollDelay(Duration.ZERO).until(work, count -> true).longValue();
         long end = System.nanoTime() + window.toNanos();
         Callable<Long> done = () -> {
             boolean isOver = System.nanoTime() - end >= 0;

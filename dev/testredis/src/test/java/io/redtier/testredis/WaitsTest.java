@@ -24,10 +24,9 @@ class WaitsTest {
 
     @Test
     void aWindowFailsAtAViolationThatWouldPass() {
-        assertThatThrownBy(() -> throughout(
-                        Duration.ofMinutes(1),
-                        checks::get,
-                        () -> assertThat(checks.incrementAndGet()).isNotEqualTo(2)))
+        assertThatThrownBy(
+                        () -> throughout(Duration.ofMinutes(1), checks::get, () -> assertThat(checks.incrementAndGet())
+                                .isNotEqualTo(2)))
                 .isInstanceOf(AssertionError.class);
         assertThat(checks).hasValue(2);
     }
