@@ -1,14 +1,13 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.redtier.runtime.testing.AgedValues;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -25,7 +24,6 @@ class AppCallbacksIT {
     static final OneRedis REDIS = new OneRedis();
 
     private static final ClassLoader APP = new ClassLoader(AppCallbacksIT.class.getClassLoader()) {};
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Map<String, Boolean> hadAppLoader = new ConcurrentHashMap<>();
 
@@ -93,7 +91,7 @@ class AppCallbacksIT {
                     .toCompletableFuture();
             query.complete("value");
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            eventually().untilAsserted(() -> {
                 mails.add(new Mail());
                 redtier.redis().channel("news").publish("text");
                 redtier.cache("behind", String.class).put("1", "value");
@@ -121,7 +119,7 @@ class AppCallbacksIT {
             });
             redtier.cache("behind", String.class).put("1", "value");
 
-            await().atMost(PATIENCE)
+            eventually()
                     .until(() -> mails.stats().dead() == 2 && changes.stats().dead() == 1);
             assertThat(mails.dead(0, 2))
                     .extracting(JobInfo::error)

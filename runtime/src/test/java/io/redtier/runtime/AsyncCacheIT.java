@@ -4,6 +4,7 @@ import static io.redtier.runtime.testing.Documents.cache;
 import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -77,11 +78,17 @@ class AsyncCacheIT {
                     return origin;
                 }));
             }
-            await("somebody loads").until(() -> loads.get() > 0);
+            eventually("somebody loads").until(loads::get, actual -> actual > 0);
             await("the waiting callers hold no threads")
                     .during(Duration.ofSeconds(1))
                     .atMost(Duration.ofSeconds(15))
-                    .until(AsyncCacheIT::occupiedThreads, count -> count < FEW_THREADS);
+                    .until(
+                            () -> {
+                                get(one.asyncCache("products", String.class), "43", loaded("chair"))
+                                        .join();
+                                return occupiedThreads();
+                            },
+                            count -> count < FEW_THREADS);
             assertThat(all).noneMatch(CompletableFuture::isDone);
             origin.complete("lamp");
             assertThat(all).allSatisfy(each -> assertThat(each.join().value()).isEqualTo("lamp"));
@@ -140,8 +147,11 @@ class AsyncCacheIT {
             CompletableFuture<String> slow = new CompletableFuture<>();
             CompletableFuture<Lookup<String>> first =
                     get(other.asyncCache("products", String.class), "42", key -> slow);
-            await().until(() ->
-                    redtier.cache("products", String.class).explain("42").loading() != null);
+            eventually()
+                    .until(() -> redtier.cache("products", String.class)
+                                    .explain("42")
+                                    .loading()
+                            != null);
             assertThat(get(cache, "42", loaded("own")).join()).isEqualTo(new Lookup<>("own", Source.BYPASS));
             slow.complete("lamp");
             assertThat(first.join().value()).isEqualTo("lamp");
@@ -179,7 +189,7 @@ class AsyncCacheIT {
                         });
                 origin.complete("lamp");
             }
-            await("all of them block").atMost(Duration.ofMinutes(1)).until(() -> blocked.get() == 30);
+            eventually("all of them block").until(blocked::get, actual -> actual == 30);
             assertThat(get(cache, "42", loaded("lamp"))
                             .orTimeout(30, TimeUnit.SECONDS)
                             .join()

@@ -4,9 +4,9 @@ import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
@@ -33,7 +33,7 @@ class AsyncLockIT {
     static final OneRedis REDIS = new OneRedis();
 
     private static PolicyDocument document(Duration maxWait) {
-        return document(Duration.ofSeconds(30), maxWait);
+        return document(Duration.ofHours(1), maxWait);
     }
 
     private static PolicyDocument document(Duration lease, Duration maxWait) {
@@ -102,7 +102,7 @@ class AsyncLockIT {
     }
 
     private static void awaitSubscription(Jedis redis) {
-        await("somebody waits for the lock")
+        eventually("somebody waits for the lock")
                 .until(() -> !redis.pubsubChannels("*payment*").isEmpty());
     }
 
@@ -130,9 +130,9 @@ class AsyncLockIT {
         try (Redtier redtier = redtier(Duration.ofSeconds(40))) {
             LockHandle held = acquire(redtier, "7").join();
             CompletableFuture<LockHandle> impatient = acquire(redtier, "7").orTimeout(50, TimeUnit.MILLISECONDS);
-            await().until(impatient::isDone);
+            eventually().until(impatient::isDone);
             held.close();
-            await("it is free")
+            eventually("it is free")
                     .until(() -> redtier.lock("payment").tryAcquire("7").isPresent());
         }
     }

@@ -2,9 +2,9 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.runtime.testing.Instances.withProducts;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -15,7 +15,6 @@ import io.redtier.runtime.testing.RoundTrips;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -208,9 +207,8 @@ class CacheBulkIT {
                 peers.add(Peer.start(document, "miss", REDIS.server().port(), 250));
             }
             peers.forEach(peer -> assertThat(peer.line()).isEqualTo("ready"));
-            await("all processes wait for the start")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> redis.info("clients").contains("blocked_clients:4"));
+            eventually("all processes wait for the start")
+                    .until(() -> redis.info("clients"), actual -> actual.contains("blocked_clients:4"));
             redis.lpush("start", "1", "2", "3", "4");
             peers.forEach(peer -> assertThat(peer.line()).isEqualTo("250"));
             assertThat(redis.get("loads")).isEqualTo("1");

@@ -2,6 +2,7 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.runtime.testing.Instances.withProducts;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -51,18 +52,16 @@ class CacheGuaranteesIT {
             writing.cache("products", String.class).put("42", "new", (key, value) -> {
                 Set<Long> expiries = new HashSet<>();
                 // Until the lease has been renewed twice; then the process might die after its commit.
-                await().pollInterval(Duration.ofMillis(100))
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> {
-                            read.set(products.get("42", id -> "old"));
-                            assertThat(products.getAll(List.of("42"), ids -> Map.of("42", "old")))
-                                    .containsEntry("42", new Lookup<>("old", Source.BYPASS));
-                            assertThat(redis.exists(VALUE)).isFalse();
-                            long expiry = redis.pexpireTime(VALUE + ":lease");
-                            assertThat(expiry).isPositive();
-                            expiries.add(expiry);
-                            return expiries.size() > 2;
-                        });
+                eventually().pollInterval(Duration.ofMillis(100)).until(() -> {
+                    read.set(products.get("42", id -> "old"));
+                    assertThat(products.getAll(List.of("42"), ids -> Map.of("42", "old")))
+                            .containsEntry("42", new Lookup<>("old", Source.BYPASS));
+                    assertThat(redis.exists(VALUE)).isFalse();
+                    long expiry = redis.pexpireTime(VALUE + ":lease");
+                    assertThat(expiry).isPositive();
+                    expiries.add(expiry);
+                    return expiries.size() > 2;
+                });
             });
             assertThat(read.get()).isEqualTo(new Lookup<>("old", Source.BYPASS));
             assertThat(products.get("42", key -> "new")).isEqualTo(new Lookup<>("new", Source.LOADED));
@@ -122,7 +121,8 @@ class CacheGuaranteesIT {
             await("longer than a lease")
                     .during(Duration.ofMillis(600))
                     .atMost(Duration.ofSeconds(30))
-                    .until(() -> redis.exists(VALUE) && redis.keys("*:lease").isEmpty());
+                    .until(() -> products.get("42", key -> "loaded").equals(new Lookup<>("old", Source.HIT))
+                            && redis.keys("*:lease").isEmpty());
         }
     }
 
@@ -180,7 +180,7 @@ class CacheGuaranteesIT {
                     "catalog:products:{plain}",
                     "\"lamp\"",
                     SetParams.setParams().px(1500));
-            await("the memory is trusted").atMost(Duration.ofSeconds(30)).until(() -> {
+            eventually("the memory is trusted").until(() -> {
                 products.get("probe", key -> "x");
                 return products.get("probe", key -> "x").source() == Source.NEAR_HIT;
             });
@@ -225,7 +225,7 @@ class CacheGuaranteesIT {
                                 .get("42", key -> "new")
                                 .value())
                         .isEqualTo("new");
-                await("the repair in the background").until(() -> redis.exists("catalog:products:generation"));
+                eventually("the repair in the background").until(() -> redis.exists("catalog:products:generation"));
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -233,11 +233,11 @@ class CacheHistoriesIT {
             }
             for (int outage = 0; outage < 2; outage++) {
                 long hitsBefore = hits.get();
-                await().atMost(Duration.ofSeconds(60)).until(() -> hits.get() > hitsBefore + 50);
+                eventually().until(hits::get, actual -> actual > hitsBefore + 50);
                 server.kill();
                 down.set(true);
                 double sharedBefore = shared.count();
-                await().atMost(Duration.ofSeconds(60)).until(() -> shared.count() > sharedBefore + 200);
+                eventually().until(shared::count, actual -> actual > sharedBefore + 200);
                 synchronized (thing) {
                     down.set(false);
                 }

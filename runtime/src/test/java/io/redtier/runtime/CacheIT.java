@@ -6,6 +6,7 @@ import static io.redtier.runtime.testing.Documents.cache;
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -256,9 +257,8 @@ class CacheIT {
             assertThat(redtier.health().clusters()).containsEntry(CLUSTER, false);
 
             REDIS.servers().restart(own);
-            await("the instance reconnects by itself")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> bypass.get("43", key -> "lamp").source() != Source.BYPASS);
+            eventually("the instance reconnects by itself")
+                    .until(() -> bypass.get("43", key -> "lamp").source(), source -> source != Source.BYPASS);
             Instances.awaitConnected(redtier);
         }
     }
@@ -273,16 +273,14 @@ class CacheIT {
             assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.BYPASS);
 
             RedisServers.Server back = REDIS.servers().restart(own);
-            await("Redis is found once it is there")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> products.get("42", key -> "lamp").source() == Source.LOADED);
+            eventually("Redis is found once it is there")
+                    .until(() -> products.get("42", key -> "lamp").source(), source -> source == Source.LOADED);
 
             signal("-STOP", back);
             assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.BYPASS);
             signal("-CONT", back);
-            await("the thawed Redis is used again")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> products.get("42", key -> "lamp").source() == Source.HIT);
+            eventually("the thawed Redis is used again")
+                    .until(() -> products.get("42", key -> "lamp").source(), source -> source == Source.HIT);
         }
     }
 

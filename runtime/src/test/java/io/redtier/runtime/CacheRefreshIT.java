@@ -1,6 +1,7 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -89,12 +91,10 @@ class CacheRefreshIT {
                 assertThat(products.get("42", slow).value()).isEqualTo("old");
             }
             release.countDown();
-            await("the value is rebuilt")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> products.get("42", key -> "never").value().equals("new"));
+            eventually("the value is rebuilt")
+                    .until(() -> products.get("42", key -> "never").value(), "new"::equals);
             assertThat(redis.pttl(KEY)).isGreaterThan(3_000_000);
-            await("the lease is given back").atMost(Duration.ofSeconds(30)).until(() -> redis.keys("*:lease")
-                    .isEmpty());
+            eventually("the lease is given back").until(() -> redis.keys("*:lease"), Set::isEmpty);
             assertThat(refreshes).hasValue(1);
             assertThat(counted("refresh")).isEqualTo(1);
         }
@@ -113,8 +113,7 @@ class CacheRefreshIT {
             assertThat(products.get("42", key -> origin).toCompletableFuture().join())
                     .isEqualTo(new Lookup<>("old", Source.HIT));
             origin.complete("new");
-            await("the value is rebuilt").atMost(Duration.ofSeconds(30)).until(() -> redtier.cache(
-                            "products", String.class)
+            eventually("the value is rebuilt").until(() -> redtier.cache("products", String.class)
                     .get("42", key -> "never")
                     .value()
                     .equals("new"));
@@ -148,7 +147,7 @@ class CacheRefreshIT {
                     SetParams.setParams().keepTtl());
             assertThat(RoundTrips.during(REDIS.server(), "lease", () -> {
                         products.get("42", key -> "too early");
-                        await("Redis was asked").atMost(Duration.ofSeconds(30)).until(() -> {
+                        eventually("Redis was asked").until(() -> {
                             products.get("42", key -> "too early");
                             return redis.info("commandstats").contains("cmdstat_pttl");
                         });
@@ -169,8 +168,7 @@ class CacheRefreshIT {
             products.get("42", key -> {
                 throw new IOException("no database");
             });
-            await("the refresh has failed")
-                    .atMost(Duration.ofSeconds(30))
+            eventually("the refresh has failed")
                     .until(() -> counted("refresh_failed") == 1
                             && redis.keys("*:lease").isEmpty());
             assertThat(products.get("42", key -> {
@@ -179,7 +177,7 @@ class CacheRefreshIT {
                             })
                             .value())
                     .isEqualTo("old");
-            await("the refresh has ended").atMost(Duration.ofSeconds(30)).until(() -> counted("discarded") == 1);
+            eventually("the refresh has ended").until(() -> counted("discarded"), actual -> actual == 1);
             assertThat(redis.exists(KEY)).isFalse();
         }
     }
@@ -192,8 +190,7 @@ class CacheRefreshIT {
             products.get("42", key -> "sold out");
             age(redis, 250_000);
             assertThat(products.get("42", key -> null).value()).isEqualTo("sold out");
-            await("nothing is left of it").atMost(Duration.ofSeconds(30)).until(() -> redis.keys("*{42}*")
-                    .isEmpty());
+            eventually("nothing is left of it").until(() -> redis.keys("*{42}*"), Set::isEmpty);
             assertThat(products.get("42", key -> null)).isEqualTo(new Lookup<>(null, Source.LOADED));
         }
     }
@@ -205,9 +202,8 @@ class CacheRefreshIT {
                 Jedis redis = REDIS.server().connect()) {
             Cache<String> products = redtier.cache("products", String.class);
             products.get("42", key -> "old");
-            await("the value is rebuilt an hour before its time")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> products.get("42", key -> "new").value().equals("new"));
+            eventually("the value is rebuilt an hour before its time")
+                    .until(() -> products.get("42", key -> "new").value(), "new"::equals);
             assertThat(redis.keys("catalog:products*")).contains(KEY);
         }
     }
@@ -251,9 +247,7 @@ class CacheRefreshIT {
             Cache<String> products = redtier.cache("products", String.class);
             Future<Lookup<String>> first = executor.submit(() -> products.get("42", key -> {
                 loading.countDown();
-                await("two others wait for this load")
-                        .atMost(Duration.ofSeconds(30))
-                        .until(() -> counted("wait") == 2);
+                eventually("two others wait for this load").until(() -> counted("wait"), actual -> actual == 2);
                 products.invalidateAll();
                 return "old";
             }));

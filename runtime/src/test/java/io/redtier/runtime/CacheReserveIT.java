@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.MemoryFaults.limit;
 import static io.redtier.runtime.testing.MemoryFaults.reachReserve;
 import static io.redtier.runtime.testing.MemoryFaults.used;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -117,7 +118,7 @@ class CacheReserveIT {
                     .isEqualTo(2);
 
             redis.del("ballast");
-            await().until(() -> cache.get("42", key -> 4).isHit());
+            eventually().until(() -> cache.get("42", key -> 4).isHit());
         }
     }
 
@@ -130,7 +131,8 @@ class CacheReserveIT {
             other.cache("products", Integer.class).put("42", 10);
             reachReserve(redis);
             AtomicInteger loads = new AtomicInteger();
-            await().pollInterval(Duration.ofMillis(10))
+            await().atMost(Duration.ofSeconds(10))
+                    .pollInterval(Duration.ofMillis(10))
                     .during(Duration.ofMillis(500))
                     .until(() -> redtier.cache("products", Integer.class)
                                     .get("42", key -> loads.incrementAndGet())
@@ -219,7 +221,7 @@ class CacheReserveIT {
                         KeySchema.policyKey(Documents.WORKLOAD),
                         new String(PolicyDocuments.write(next), StandardCharsets.UTF_8));
                 redis.publish(KeySchema.policyChannel(Documents.WORKLOAD), Long.toString(next.generation()));
-                await().atMost(Duration.ofMinutes(1))
+                eventually()
                         .until(() -> redtier.generation() == next.generation()
                                 && cache.invalidate("42")
                                 && cache.put("42", 1) == (percent < 5));

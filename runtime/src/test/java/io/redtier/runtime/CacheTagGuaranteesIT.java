@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.TaggedCaches.TAGS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -13,7 +13,6 @@ import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.TaggedCaches;
 import io.redtier.testredis.RedisServers;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,7 +99,7 @@ class CacheTagGuaranteesIT {
                 Jedis old = primary.connect();
                 Jedis promoted = replica.connect()) {
             products(one).put("a", "old");
-            await().until(() -> promoted.exists("catalog:products:{a}"));
+            eventually().until(() -> promoted.exists("catalog:products:{a}"));
             promoted.replicaofNoOne();
             products(one).invalidateTags("a");
             try (Redtier other = TaggedCaches.instance(replica, TAGS)) {
@@ -111,12 +110,11 @@ class CacheTagGuaranteesIT {
                 products(other).invalidateTags("unrelated");
                 // Gives the first instance the new primary's data at the address that it knows.
                 old.replicaof("127.0.0.1", replica.port());
-                await().atMost(60, TimeUnit.SECONDS)
-                        .until(() -> old.info("replication").contains("link_status:up"));
+                eventually().until(() -> old.info("replication"), actual -> actual.contains("link_status:up"));
                 old.replicaofNoOne();
             }
             double floor = old.zscore(TaggedCaches.LOG, "@floor");
-            await().until(() -> {
+            eventually().until(() -> {
                 products(one).get("traffic", key -> "any");
                 return old.zscore(TaggedCaches.LOG, "@floor") != floor;
             });
@@ -137,8 +135,7 @@ class CacheTagGuaranteesIT {
                 .build()) {
             Instances.awaitConnected(one);
             products(one).put("a", "old");
-            await().atMost(60, TimeUnit.SECONDS)
-                    .until(() -> read(one, "a").equals("old") && Instances.readsOf(meters, "replica") > 0);
+            eventually().until(() -> read(one, "a").equals("old") && Instances.readsOf(meters, "replica") > 0);
             products(one).invalidateTags("a");
             assertThat(read(one, "a")).isEqualTo("new");
         }
@@ -168,7 +165,7 @@ class CacheTagGuaranteesIT {
             untagged.put("b", "old");
             products(current).put("kept", "old");
             products(current).invalidateTags("b");
-            await().until(() -> untagged.get("b", key -> "new").value().equals("new"));
+            eventually().until(() -> untagged.get("b", key -> "new").value(), "new"::equals);
             try (Redtier started = instance(TAGS)) {
                 assertThat(read(started, "b")).isEqualTo("new");
                 assertThat(read(started, "kept")).isEqualTo("old");

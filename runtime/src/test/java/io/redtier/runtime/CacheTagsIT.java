@@ -1,9 +1,9 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.TaggedCaches.TAGS;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.OneRedis;
@@ -110,10 +110,12 @@ class CacheTagsIT {
             }
             assertThat(one.cache("products", String.class).invalidateTags("a")).isTrue();
             for (String name : List.of("products", "lists")) {
-                await().until(() -> other.cache(name, String.class)
-                        .get("key", key -> "new")
-                        .value()
-                        .equals("new"));
+                eventually()
+                        .until(
+                                () -> other.cache(name, String.class)
+                                        .get("key", key -> "new")
+                                        .value(),
+                                "new"::equals);
             }
             assertThat(other.cache("other", String.class)
                             .get("key", key -> "new")
@@ -136,14 +138,14 @@ class CacheTagsIT {
                 Redtier other = TaggedCaches.instance(server, fields)) {
             Cache<String> near = other.cache("products", String.class).taggedBy((key, value) -> List.of(key));
             for (String key : List.of("a", "b")) {
-                await().until(() -> near.get(key, same -> "old").source() == Source.NEAR_HIT);
+                eventually().until(() -> near.get(key, same -> "old").source(), source -> source == Source.NEAR_HIT);
             }
             one.invalidateTags(List.of("a"));
             CacheSteps<String> steps = other.cacheSteps("products", String.class);
-            await().until(() -> steps.find("a") == null);
+            eventually().until(() -> steps.find("a") == null);
             assertThat(near.get("b", key -> "new").source()).isEqualTo(Source.NEAR_HIT);
             server.kill();
-            await().until(() -> near.get("b", key -> "new").source() == Source.STALE);
+            eventually().until(() -> near.get("b", key -> "new").source(), source -> source == Source.STALE);
             assertThat(near.get("a", key -> "new")).isEqualTo(new Lookup<>("new", Source.BYPASS));
             assertThat(near.invalidateTags("b")).isFalse();
         }
@@ -156,7 +158,7 @@ class CacheTagsIT {
         try (Redtier redtier = instance(ahead)) {
             Cache<Item> products = redtier.cache("products", Item.class).taggedBy(BY_CATEGORY);
             products.put("key", LAMP);
-            await().until(() -> products.get("key", key -> DESK).equals(new Lookup<>(DESK, Source.HIT)));
+            eventually().until(() -> products.get("key", key -> DESK).equals(new Lookup<>(DESK, Source.HIT)));
             products.invalidateTags("category:wood");
             assertThat(products.explain("key").where()).isEqualTo(CacheExplanation.Where.NOWHERE);
         }

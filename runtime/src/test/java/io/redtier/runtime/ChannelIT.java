@@ -2,15 +2,14 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
@@ -58,9 +57,8 @@ class ChannelIT {
                 assertThat(heard).containsExactly("ready", "bad", "good", "again", "later");
 
                 listening.close();
-                await("nobody listens")
-                        .atMost(60, TimeUnit.SECONDS)
-                        .until(() -> redis.pubsubNumSub("catalog:news").get("catalog:news") == 0);
+                eventually("nobody listens")
+                        .until(() -> redis.pubsubNumSub("catalog:news").get("catalog:news"), actual -> actual == 0);
                 assertThat(news.publish("nobody")).isZero();
                 assertThatThrownBy(() -> news.publish(null)).isInstanceOf(IllegalArgumentException.class);
                 assertThatThrownBy(() -> news.subscribe(null)).isInstanceOf(IllegalArgumentException.class);
@@ -69,6 +67,6 @@ class ChannelIT {
     }
 
     private void awaitHeard(String text) {
-        await(text + " is heard").atMost(60, TimeUnit.SECONDS).until(() -> heard.contains(text));
+        eventually(text + " is heard").until(() -> heard, actual -> actual.contains(text));
     }
 }

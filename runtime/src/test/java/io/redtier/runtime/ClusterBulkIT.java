@@ -2,8 +2,8 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cluster;
 import static io.redtier.runtime.testing.Documents.document;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.Instances;
@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,8 +103,7 @@ class ClusterBulkIT {
         // The value is there, and there is no lease: the node can't tell whether that has moved.
         CompletableFuture<Boolean> one = CompletableFuture.supplyAsync(() -> products.invalidate("mover"));
         CompletableFuture<Boolean> many = CompletableFuture.supplyAsync(() -> products.invalidateAll(Set.of("mover")));
-        await("the node can't decide")
-                .atMost(30, TimeUnit.SECONDS)
+        eventually("the node can't decide")
                 .until(() -> info(source, "errorstats", "errorstat_TRYAGAIN").matches(".*count=\\d{2,}"));
         assertThat(one).isNotDone();
         try (Jedis redis = source.connect()) {

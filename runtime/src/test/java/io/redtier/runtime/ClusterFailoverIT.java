@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.cluster;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.fromReplicas;
 import static io.redtier.runtime.testing.Documents.limit;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -72,19 +71,14 @@ class ClusterFailoverIT {
                     }
                     return caller;
                 });
-                await("all are at work").atMost(60, TimeUnit.SECONDS).until(() -> seen.stream()
-                        .allMatch(one -> one.sure.get() > 20));
-                await("replicas answer reads")
-                        .atMost(60, TimeUnit.SECONDS)
-                        .until(() -> Instances.readsOf(meters, "replica") > 100);
+                eventually("all are at work").until(() -> seen.stream().allMatch(one -> one.sure.get() > 20));
+                eventually("replicas answer reads")
+                        .until(() -> Instances.readsOf(meters, "replica"), actual -> actual > 100);
                 nodes.primaries().get(0).kill();
-                await("every caller's slot is served again")
-                        .atMost(90, TimeUnit.SECONDS)
-                        .until(() -> servedByAll(seen));
+                eventually("every caller's slot is served again").until(() -> servedByAll(seen));
                 enough.set(true);
                 crowd.results();
-                await("all nodes that are left are well")
-                        .atMost(60, TimeUnit.SECONDS)
+                eventually("all nodes that are left are well")
                         .until(() -> !redtier.health().clusters().containsValue(false));
                 int dead = 0;
                 for (int caller = 0; caller < CALLERS; caller++) {
@@ -112,9 +106,8 @@ class ClusterFailoverIT {
     private static boolean servedByAll(List<Seen> seen) {
         List<Long> before = seen.stream().map(one -> one.sure.get()).toList();
         long calls = seen.stream().mapToLong(one -> one.calls.get()).sum();
-        await("calls go on")
-                .atMost(60, TimeUnit.SECONDS)
-                .until(() -> seen.stream().mapToLong(one -> one.calls.get()).sum() > calls + 500);
+        eventually("calls go on")
+                .until(() -> seen.stream().mapToLong(one -> one.calls.get()).sum(), actual -> actual > calls + 500);
         for (int i = 0; i < seen.size(); i++) {
             if (seen.get(i).sure.get() <= before.get(i)) {
                 return false;

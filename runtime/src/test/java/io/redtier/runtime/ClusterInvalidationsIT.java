@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -66,8 +67,9 @@ class ClusterInvalidationsIT {
                         .isTrue();
                 // The tag is still pending for the other cache, which must not invalidate it over and over.
                 assertThat(cache.tagged("tea").put(key, "new")).isTrue();
-                await().during(Duration.ofSeconds(1))
-                        .until(() -> cache.get(key, missed -> "loaded").value().equals("new"));
+                eventually()
+                        .during(Duration.ofSeconds(1))
+                        .until(() -> cache.get(key, missed -> "loaded").value(), "new"::equals);
             }
         }
     }

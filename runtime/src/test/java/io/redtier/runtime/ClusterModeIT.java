@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.cluster;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -106,7 +105,7 @@ class ClusterModeIT extends OnRedisCluster {
                 redis.set(key.getBytes(StandardCharsets.UTF_8), PolicyDocuments.write(next));
                 redis.publish(KeySchema.policyChannel(Documents.WORKLOAD), "2");
             }
-            await("the document is taken").atMost(60, TimeUnit.SECONDS).until(() -> redtier.generation() == 2);
+            eventually("the document is taken").until(redtier::generation, actual -> actual == 2);
             assertThat(redtier.limiter().check("new", "alice", 1).degraded()).isFalse();
         }
     }

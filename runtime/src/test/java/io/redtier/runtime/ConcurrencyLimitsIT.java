@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -163,8 +163,7 @@ class ConcurrencyLimitsIT {
             redis.del(key);
             // The permit of an instance that was killed long ago.
             redis.zadd(key, 1_000, "42");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> redtier.semaphore("jobs").availablePermits("ann") == 1);
+            eventually().until(() -> redtier.semaphore("jobs").availablePermits("ann"), actual -> actual == 1);
             assertThat(redis.pttl(key)).isNotEqualTo(-1);
         }
     }

@@ -5,9 +5,9 @@ import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Instances.withProducts;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.CacheExplanation.Where;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -18,7 +18,6 @@ import io.redtier.runtime.testing.RoundTrips;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -86,7 +85,7 @@ class ExplainIT {
     void aCacheSaysWhatTheMemoryOfTheProcessHasAlsoWithoutRedis() {
         try (Redtier redtier = withProducts(REDIS.server(), "\"ttl\": \"1h\", \"nearCache\": {\"ttl\": \"1h\"}")) {
             Cache<String> products = redtier.cache("products", String.class);
-            await("the value is in memory").atMost(60, TimeUnit.SECONDS).until(() -> {
+            eventually("the value is in memory").until(() -> {
                 products.get("42", key -> "lamp");
                 return products.explain("42").where() == Where.NEAR;
             });

@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.fromReplicas;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.sentinel;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,8 +67,7 @@ class FailoverIT {
                 }
                 assertThat(lists(redtier).invalidateTags("before")).isTrue();
                 awaitReplicated(primary);
-                await("the replica answers reads")
-                        .atMost(60, TimeUnit.SECONDS)
+                eventually("the replica answers reads")
                         .until(() -> products.get("42", key -> "never").value().equals("lamp")
                                 && Instances.readsOf(meters, "replica") > 0);
 
@@ -80,8 +78,7 @@ class FailoverIT {
                 awaitRole(primary, "slave");
                 awaitWritable(redtier);
                 // On a busy machine the failover can take longer than the lease.
-                await("the lock is still held, or its owner was told")
-                        .atMost(60, TimeUnit.SECONDS)
+                eventually("the lock is still held, or its owner was told")
                         .until(() -> lost.get()
                                 || redtier.lock("payment").explain("held").leaseLeft() != null);
                 assertThat(held.isHeld()).isNotEqualTo(lost.get());
@@ -95,11 +92,9 @@ class FailoverIT {
                 }
 
                 // A read may still be bypassed, which stores nothing.
-                await("what was cached before the failover still is")
-                        .atMost(60, TimeUnit.SECONDS)
-                        .until(() -> products.get("42", key -> "never").value().equals("lamp"));
-                await("what was counted before the failover still is")
-                        .atMost(60, TimeUnit.SECONDS)
+                eventually("what was cached before the failover still is")
+                        .until(() -> products.get("42", key -> "never").value(), "lamp"::equals);
+                eventually("what was counted before the failover still is")
                         .untilAsserted(() -> assertThat(redtier.limiter()
                                         .peek("l", "bob", 1)
                                         .limits()
@@ -107,19 +102,16 @@ class FailoverIT {
                                         .remaining())
                                 .isEqualTo(900));
 
-                await("the sentinels see the former primary as a replica")
-                        .atMost(60, TimeUnit.SECONDS)
-                        .until(() -> {
-                            try (Jedis redis = sentinels.get(0).connect()) {
-                                return redis.sentinelReplicas("shop").stream()
-                                        .anyMatch(node -> "ok".equals(node.get("master-link-status")));
-                            }
-                        });
-                await().atMost(60, TimeUnit.SECONDS).until(() -> lists(redtier).invalidateTags("between"));
+                eventually("the sentinels see the former primary as a replica").until(() -> {
+                    try (Jedis redis = sentinels.get(0).connect()) {
+                        return redis.sentinelReplicas("shop").stream()
+                                .anyMatch(node -> "ok".equals(node.get("master-link-status")));
+                    }
+                });
+                eventually().until(() -> lists(redtier).invalidateTags("between"));
                 awaitReplicated(replica);
                 replica.kill();
-                await("the former primary is promoted")
-                        .atMost(90, TimeUnit.SECONDS)
+                eventually("the former primary is promoted")
                         .ignoreExceptionsInstanceOf(JedisConnectionException.class) // it cuts its clients off then
                         .until(() -> {
                             // Reads are answered all the while, by the loader if need be.
@@ -132,7 +124,7 @@ class FailoverIT {
                     assertThat(handle.isHeld()).isTrue();
                 }
 
-                await().atMost(60, TimeUnit.SECONDS).until(() -> lists(redtier).invalidateTags("after"));
+                eventually().until(() -> lists(redtier).invalidateTags("after"));
                 // A new instance knows only the invalidations that the new primary has.
                 try (Redtier started = Instances.patient()
                         .bindingDirectory(binding)
@@ -147,10 +139,8 @@ class FailoverIT {
                     }
                 }
             }
-            await("nothing goes on to ask the sentinels")
-                    .atMost(60, TimeUnit.SECONDS)
-                    .until(() -> Thread.getAllStackTraces().keySet().stream()
-                            .noneMatch(thread -> thread.getName().contains("SentinelListener")));
+            eventually("nothing goes on to ask the sentinels").until(() -> Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(thread -> thread.getName().contains("SentinelListener")));
         }
     }
 
@@ -172,24 +162,21 @@ class FailoverIT {
 
     private static void awaitWritable(Redtier redtier) {
         Cache<String> products = redtier.cache("products", String.class);
-        await("writes reach the new primary").atMost(60, TimeUnit.SECONDS).until(() -> products.put("43", "chair"));
+        eventually("writes reach the new primary").until(() -> products.put("43", "chair"));
     }
 
     private static void awaitReplicated(RedisServers.Server primary) {
         try (Jedis redis = primary.connect()) {
             redis.set("marker", "1");
-            await("the replica has acknowledged")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> redis.waitReplicas(1, 1000) == 1);
+            eventually("the replica has acknowledged").until(() -> redis.waitReplicas(1, 1000), actual -> actual == 1);
         }
     }
 
     private static void awaitRole(RedisServers.Server server, String role) {
-        await(server.address() + " becomes " + role)
-                .atMost(60, TimeUnit.SECONDS)
+        eventually(server.address() + " becomes " + role)
                 // A node that changes its role closes its connections.
                 .ignoreExceptionsInstanceOf(JedisConnectionException.class)
-                .until(() -> role(server).equals(role));
+                .until(() -> role(server), role::equals);
     }
 
     /** In Redis' own words. */

@@ -5,8 +5,8 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.DocumentSignature;
 import io.redtier.runtime.document.InstanceReport;
@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,13 +69,11 @@ class ForgedDocumentIT {
             long connections = connections(watcher);
             publish(PolicyDocuments.write(document(standalone(trap.address())).withGeneration(HUGE)));
 
-            await("the app tells the operator")
-                    .atMost(60, TimeUnit.SECONDS)
-                    .until(() -> host.hvals(KeySchema.reportsKey(WORKLOAD)).stream()
-                            .flatMap(json -> InstanceReport.read(json).stream())
-                            .anyMatch(report -> report.generation() == 1
-                                    && report.error() != null
-                                    && report.error().contains("not signed")));
+            eventually("the app tells the operator").until(() -> host.hvals(KeySchema.reportsKey(WORKLOAD)).stream()
+                    .flatMap(json -> InstanceReport.read(json).stream())
+                    .anyMatch(report -> report.generation() == 1
+                            && report.error() != null
+                            && report.error().contains("not signed")));
             assertThat(isClosed(redtier)).isTrue();
             assertThat(connections(watcher)).isEqualTo(connections);
 
@@ -109,9 +107,8 @@ class ForgedDocumentIT {
             Files.delete(binding.resolve(DocumentSignature.KEY_ENTRY));
             mount(first.withGeneration(2));
             awaitGeneration(redtier, 2);
-            await("what is in Redis is the same")
-                    .atMost(60, TimeUnit.SECONDS)
-                    .until(() -> redtier.health().lastDocumentError().isEmpty());
+            eventually("what is in Redis is the same")
+                    .until(() -> redtier.health().lastDocumentError(), Optional::isEmpty);
             publish(PolicyDocuments.write(first.withGeneration(3)));
             awaitRefusal(redtier);
         }
@@ -198,15 +195,14 @@ class ForgedDocumentIT {
     }
 
     private static void awaitRefusal(Redtier redtier) {
-        await("the app refuses it").atMost(60, TimeUnit.SECONDS).until(() -> redtier.health()
+        eventually("the app refuses it").until(() -> redtier.health()
                 .lastDocumentError()
                 .filter(error -> error.startsWith("Redis cluster " + CLUSTER) && error.contains("not signed"))
                 .isPresent());
     }
 
     private static void awaitGeneration(Redtier redtier, long generation) {
-        await("generation " + generation + " is in force")
-                .atMost(60, TimeUnit.SECONDS)
-                .until(() -> redtier.generation() == generation);
+        eventually("generation " + generation + " is in force")
+                .until(redtier::generation, actual -> actual == generation);
     }
 }

@@ -1,9 +1,9 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.MemoryFaults.limit;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -67,7 +67,7 @@ class FullRedisIT {
                                     .join())
                             .isFalse())) {
                 limit(redis, 0);
-                await().until(() -> cache.put("42", OLD));
+                eventually().until(() -> cache.put("42", OLD));
                 limit(redis, 1);
                 put.run();
                 assertThat(redis.keys("catalog:products:*")).isEmpty();

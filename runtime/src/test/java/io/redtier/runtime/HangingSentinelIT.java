@@ -2,7 +2,7 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.sentinel;
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.SlowLink;
@@ -10,15 +10,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The library knows one address for all sentinels, that of their Service, so it subscribes to only one of them. */
 class HangingSentinelIT {
-    private static final ConditionFactory PATIENTLY = await().atMost(Duration.ofSeconds(90));
-
     @Test
     void writesReachThePrimaryOfAFailoverThatWasNotAnnounced() throws IOException {
         try (RedisServers servers = new RedisServers()) {
@@ -32,16 +29,17 @@ class HangingSentinelIT {
                     Jedis subscribed = hanging.connect();
                     Jedis responsive = sentinels.get(1).connect()) {
                 Cache<String> products = redtier.cache("products", String.class);
-                PATIENTLY.until(() -> products.put("42", "lamp"));
-                PATIENTLY.until(() -> subscribed.clientList().contains(" sub=1 "));
+                eventually().until(() -> products.put("42", "lamp"));
+                eventually().until(subscribed::clientList, actual -> actual.contains(" sub=1 "));
 
                 hanging.suspend();
                 service.redirect(sentinels.get(1).port());
-                PATIENTLY.ignoreExceptionsInstanceOf(JedisException.class).until(() -> "OK"
-                        .equals(responsive.sentinelFailover("shop")));
+                eventually()
+                        .ignoreExceptionsInstanceOf(JedisException.class)
+                        .until(() -> responsive.sentinelFailover("shop"), "OK"::equals);
                 primary.kill();
 
-                PATIENTLY.until(() -> products.put("43", "chair"));
+                eventually().until(() -> products.put("43", "chair"));
             } finally {
                 hanging.kill();
             }

@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.KeyServer.payload;
 import static io.redtier.runtime.testing.TokenPolicies.issuer;
 import static io.redtier.runtime.testing.TokenPolicies.jwks;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -149,7 +149,7 @@ class IdentityLimitsIT {
             PolicyDocument byUrl = document(Map.of("user", BY_SUB + TokenPolicies.jwt(server, "Reject")));
             Files.write(file, PolicyDocuments.write(byUrl.withGeneration(2)));
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> !allowedAtChange.isEmpty());
+            eventually().until(() -> !allowedAtChange.isEmpty());
             assertThat(allowedAtChange).containsExactly(true);
             assertThat(server.requests()).isEqualTo(1);
         }

@@ -4,6 +4,7 @@ import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -66,7 +66,7 @@ class InterruptedCallersIT {
                 thread.start();
                 threads.add(thread);
             }
-            await("they wait").atMost(20, TimeUnit.SECONDS).until(() -> threads.stream()
+            eventually("they wait").until(() -> threads.stream()
                     .allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING
                             || thread.getState() == Thread.State.RUNNABLE));
             threads.forEach(Thread::interrupt);
@@ -126,7 +126,7 @@ class InterruptedCallersIT {
                     .until(held::isHeld);
             assertThat(errors.get()).as("errors that are still to come").isLessThanOrEqualTo(0);
             redis.del("catalog:lock:payment:{7}");
-            await("the owner is told").atMost(20, TimeUnit.SECONDS).untilTrue(lost);
+            eventually("the owner is told").untilTrue(lost);
         }
     }
 
@@ -164,9 +164,8 @@ class InterruptedCallersIT {
                     victims.add(thread);
                 }
             }
-            await("the others are at work")
+            eventually("the others are at work")
                     .pollInterval(Duration.ofMillis(2))
-                    .atMost(60, TimeUnit.SECONDS)
                     .until(() -> {
                         victims.forEach(Thread::interrupt);
                         return taken.get() > 5000 || !failures.isEmpty();

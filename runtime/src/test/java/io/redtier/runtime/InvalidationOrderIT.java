@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -147,7 +147,7 @@ class InvalidationOrderIT {
     private CompletionStage<?> inTransit(Supplier<?> write) {
         long before = link.transferred();
         CompletionStage<?> running = CompletableFuture.supplyAsync(write);
-        await().pollInterval(Duration.ofMillis(2)).until(() -> link.transferred() > before + 20_000);
+        eventually().pollInterval(Duration.ofMillis(2)).until(link::transferred, actual -> actual > before + 20_000);
         return running;
     }
 

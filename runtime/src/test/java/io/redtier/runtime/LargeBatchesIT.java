@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -41,7 +41,7 @@ class LargeBatchesIT {
                 .build();
         Instances.awaitConnected(redtier);
         Cache<String> cache = redtier.cache("products", String.class);
-        await().until(() -> cache.put("large", LARGE));
+        eventually().until(() -> cache.put("large", LARGE));
         return cache;
     }
 
@@ -58,7 +58,7 @@ class LargeBatchesIT {
         link.limitReplies(200_000);
         long before = link.transferred();
         IntStream.range(0, 20).forEach(i -> threads.execute(() -> cache.getAll(List.of("large"), keys -> Map.of())));
-        await().until(() -> link.transferred() > before + 200_000);
+        eventually().until(link::transferred, actual -> actual > before + 200_000);
 
         assertThat(threads.submit(() -> cache.invalidate("small")))
                 .succeedsWithin(Duration.ofSeconds(8))

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Instances;
@@ -11,7 +11,6 @@ import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,6 @@ import redis.clients.jedis.Jedis;
 /** Lease renewals of an instance that uses two Redis servers. */
 @Timeout(120)
 class LeaseRenewalsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private final RedisServers servers = new RedisServers();
     private final Semaphore writing = new Semaphore(0);
     private final CountDownLatch finished = new CountDownLatch(1);
@@ -91,7 +88,7 @@ class LeaseRenewalsIT {
                 String key = healthy.keys(kind.keyPattern).iterator().next();
                 long granted = healthy.pexpireTime(key);
 
-                long next = await().atMost(PATIENCE).until(() -> healthy.pexpireTime(key), time -> time != granted);
+                long next = eventually().until(() -> healthy.pexpireTime(key), time -> time != granted);
 
                 assertThat(next).as("the lease is renewed before it expires").isGreaterThan(granted);
             } finally {
@@ -110,7 +107,7 @@ class LeaseRenewalsIT {
                 Instances.awaitConnected(redtier);
                 hold(redtier, Kind.PERMIT, "a");
                 Files.write(file, document(Kind.PERMIT, 2, second));
-                await().atMost(PATIENCE)
+                eventually()
                         .until(() -> !replacement.keys(Kind.PERMIT.keyPattern).isEmpty());
             }
             assertThat(replacement.keys(Kind.PERMIT.keyPattern)).isEmpty();

@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.redtier.runtime.document.KeySchema;
@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,12 +144,10 @@ class LimitChangesIT {
             redis.set(
                     KeySchema.policyKey(WORKLOAD),
                     new String(PolicyDocuments.write(documentOf(limit).withGeneration(2)), StandardCharsets.UTF_8));
-            await("the subscription stands and the document is taken")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> {
-                        redis.publish(KeySchema.policyChannel(WORKLOAD), "2");
-                        return redtier.generation() == 2;
-                    });
+            eventually("the subscription stands and the document is taken").until(() -> {
+                redis.publish(KeySchema.policyChannel(WORKLOAD), "2");
+                return redtier.generation() == 2;
+            });
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.testing.AgedValues;
@@ -85,7 +85,8 @@ class LoadContextsIT {
     }
 
     private void assertEachContextIsAppliedOnce() {
-        await().untilAsserted(
+        eventually()
+                .untilAsserted(
                         () -> assertThat(applications).map(AtomicInteger::get).containsOnly(1));
     }
 
@@ -129,7 +130,11 @@ class LoadContextsIT {
         AsyncCache<String> cache = start(AHEAD, this::counted).withTtl((key, value) -> Duration.ofHours(1));
         join(cache.put("42", "old"));
         AgedValues.age(REDIS.server(), "products", "42");
-        await().until(() -> join(cache.get("42", key -> completedFuture("new"))).value(), "new"::equals);
+        eventually()
+                .until(
+                        () -> join(cache.get("42", key -> completedFuture("new")))
+                                .value(),
+                        "new"::equals);
         assertEachContextIsAppliedOnce();
     }
 
@@ -146,7 +151,7 @@ class LoadContextsIT {
         assertThat(meters.counter("redtier.cache.calls", "cache", "products", "result", "refresh_rejected")
                         .count())
                 .isPositive();
-        await().atMost(Duration.ofSeconds(30))
+        eventually()
                 .untilAsserted(
                         () -> assertThat(applications).map(AtomicInteger::get).containsOnly(1));
     }
@@ -164,7 +169,7 @@ class LoadContextsIT {
                 }
             };
         }));
-        await().until(() -> permit.availablePermits() == 1);
+        eventually().until(permit::availablePermits, actual -> actual == 1);
     }
 
     @Test

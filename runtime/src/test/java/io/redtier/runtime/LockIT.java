@@ -5,9 +5,9 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.replicatedLock;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -97,7 +97,7 @@ class LockIT {
         try (Peer peer = Peer.start(json, "increment", server.port(), INCREMENTS);
                 Redtier redtier = Instances.patient().document(document()).build();
                 Jedis redis = server.connect()) {
-            await("the other process is at work").atMost(60, TimeUnit.SECONDS).until(() -> redis.exists("counter"));
+            eventually("the other process is at work").until(() -> redis.exists("counter"));
             Peer.increment(redtier, server.port(), INCREMENTS);
             assertThat(peer.line()).isEqualTo("done");
             assertThat(redis.get("counter")).isEqualTo(Integer.toString(2 * INCREMENTS));
@@ -130,17 +130,13 @@ class LockIT {
                 Jedis redis = server.connect()) {
             LockHandle renewed = redtier.lock("renewed").acquire("7");
             LockHandle plain = redtier.lock("plain").acquire("7");
-            await("the lease without renewal runs out")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> !plain.isHeld());
+            eventually("the lease without renewal runs out").until(() -> !plain.isHeld());
             redtier.lock("plain").acquire("7").close();
             assertThat(renewed.isHeld()).isTrue();
             assertThat(redtier.lock("renewed").tryAcquire("7")).isEmpty();
 
             redis.del("catalog:lock:renewed:{7}");
-            await("the owner notices that its lock is gone")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> !renewed.isHeld());
+            eventually("the owner notices that its lock is gone").until(() -> !renewed.isHeld());
         }
     }
 
@@ -193,8 +189,7 @@ class LockIT {
                     entered.incrementAndGet();
                 }));
             }
-            await("they listen")
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("they listen")
                     .until(() -> redis.pubsubNumSub("catalog:lock:payment").get("catalog:lock:payment") == 1);
             assertThat(entered).hasValue(0);
             List<String> calls = RoundTrips.during(server, "lock:payment", () -> {
@@ -225,7 +220,7 @@ class LockIT {
                 }
                 return i;
             });
-            await("all wait").atMost(60, TimeUnit.SECONDS).until(() -> crowd.areAllIn(PubSubNotifier.class.getName()));
+            eventually("all wait").until(() -> crowd.areAllIn(PubSubNotifier.class.getName()));
             List<String> calls = RoundTrips.during(server, "lock:payment", () -> {
                 first.close();
                 crowd.results();
@@ -257,7 +252,7 @@ class LockIT {
             });
             released.close();
             redis.del("catalog:lock:renewed:{7}");
-            await("both are told").atMost(60, TimeUnit.SECONDS).until(() -> lost.getCount() == 1);
+            eventually("both are told").until(lost::getCount, actual -> actual == 1);
             assertThat(plain.isHeld()).isFalse();
             assertThat(renewed.isHeld()).isFalse();
             plain.onLost(lost::countDown);

@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
@@ -51,8 +50,7 @@ class LockKillsIT {
                 }
                 for (int kill = 0; kill < KILLS; kill++) {
                     long before = redis.llen(LockContender.LOG);
-                    await("the lock goes round")
-                            .atMost(60, TimeUnit.SECONDS)
+                    eventually("the lock goes round")
                             .until(() -> redis.llen(LockContender.LOG) > before + ENTRIES_BETWEEN_KILLS);
                     peers.get(random.nextInt(peers.size())).kill();
                     peers.add(Peer.start(document, "contend", "q" + kill, server.port()));

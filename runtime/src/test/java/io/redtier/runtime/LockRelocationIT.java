@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -56,17 +57,15 @@ class LockRelocationIT {
         try (Jedis redis = REDIS.server().connect()) {
             String json = new String(PolicyDocuments.write(document), StandardCharsets.UTF_8);
             redis.set(KeySchema.policyKey(WORKLOAD), json);
-            await("all go by generation " + document.generation())
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> {
-                        redis.publish(KeySchema.policyChannel(WORKLOAD), "0");
-                        for (Redtier instance : instances) {
-                            if (instance.generation() != document.generation()) {
-                                return false;
-                            }
-                        }
-                        return true;
-                    });
+            eventually("all go by generation " + document.generation()).until(() -> {
+                redis.publish(KeySchema.policyChannel(WORKLOAD), "0");
+                for (Redtier instance : instances) {
+                    if (instance.generation() != document.generation()) {
+                        return false;
+                    }
+                }
+                return true;
+            });
         }
     }
 
@@ -91,13 +90,11 @@ class LockRelocationIT {
             LockHandle held = one.lock("payment").tryAcquire("7").orElseThrow();
             AtomicBoolean lost = new AtomicBoolean();
             held.onLost(() -> lost.set(true));
-            await("both have told Redis that they live")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> {
-                        try (Jedis redis = REDIS.server().connect()) {
-                            return redis.zcard(KeySchema.instancesKey(WORKLOAD)) == 2;
-                        }
-                    });
+            eventually("both have told Redis that they live").until(() -> {
+                try (Jedis redis = REDIS.server().connect()) {
+                    return redis.zcard(KeySchema.instancesKey(WORKLOAD)) == 2;
+                }
+            });
             publish(document(2, address, prefix), one, two);
             staysHeld(held, lost, two);
             held.close();
@@ -150,12 +147,10 @@ class LockRelocationIT {
                 String json = new String(
                         PolicyDocuments.write(document(2, next.address(), "catalog:")), StandardCharsets.UTF_8);
                 redis.set(KeySchema.policyKey(WORKLOAD), json);
-                await("the newer document is taken")
-                        .atMost(30, TimeUnit.SECONDS)
-                        .until(() -> {
-                            redis.publish(KeySchema.policyChannel(WORKLOAD), "0");
-                            return one.generation() == 2;
-                        });
+                eventually("the newer document is taken").until(() -> {
+                    redis.publish(KeySchema.policyChannel(WORKLOAD), "0");
+                    return one.generation() == 2;
+                });
                 await("who has not heard of it takes the lock a lease later")
                         .pollDelay(LEASE)
                         .atMost(30, TimeUnit.SECONDS)
@@ -163,6 +158,7 @@ class LockRelocationIT {
             }
             long taken = System.nanoTime();
             gone.kill();
+            // The previous location is also given up after a minute.
             await("the lock is given")
                     .atMost(30, TimeUnit.SECONDS)
                     .until(() -> one.lock("payment").tryAcquire("7").isPresent());

@@ -1,13 +1,12 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -62,13 +61,12 @@ class LockWakeUpsIT {
     }
 
     private static CompletableFuture<LockHandle> startWaiting(Redtier redtier, Jedis redis, boolean async) {
-        await().until(() -> redis.pubsubNumSub(CHANNEL).get(CHANNEL) == 0);
+        eventually().until(() -> redis.pubsubNumSub(CHANNEL).get(CHANNEL), actual -> actual == 0);
         redis.set(KEY, "another owner");
         CompletableFuture<LockHandle> waiter = async
                 ? redtier.asyncLock("payment").acquire("7").toCompletableFuture()
                 : CompletableFuture.supplyAsync(() -> redtier.lock("payment").acquire("7"));
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> redis.pubsubNumSub(CHANNEL).get(CHANNEL) == 1);
+        eventually().until(() -> redis.pubsubNumSub(CHANNEL).get(CHANNEL), actual -> actual == 1);
         return waiter;
     }
 

@@ -5,6 +5,7 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Instances.withProducts;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,7 +40,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** The near cache, and its invalidation by other processes. */
 @Timeout(180)
 class NearCacheIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String NEAR = "\"ttl\": \"1h\", \"negativeTtl\": \"1h\", \"nearCache\": {\"ttl\": \"1h\"}";
     private static final String STALE = NEAR + ", \"onRedisFailure\": {\"mode\": \"ServeStale\", \"staleFor\": \"1h\"}";
 
@@ -52,8 +52,8 @@ class NearCacheIT {
 
     /** The subscription stands some time after the first call. */
     private static void awaitNear(Cache<String> cache, String key, String value) {
-        await("the value is served from memory").atMost(PATIENCE).until(() -> cache.get(key, id -> value)
-                .equals(new Lookup<>(value, Source.NEAR_HIT)));
+        eventually("the value is served from memory")
+                .until(() -> cache.get(key, id -> value).equals(new Lookup<>(value, Source.NEAR_HIT)));
     }
 
     @Test
@@ -79,7 +79,7 @@ class NearCacheIT {
             products(redtier).put("42", "lamp");
             CacheSteps<String> steps = redtier.cacheSteps("products", String.class);
             assertThat(steps.findNear("42")).isNull();
-            await("the value is in memory").atMost(PATIENCE).until(() -> {
+            eventually("the value is in memory").until(() -> {
                 steps.find("42");
                 return steps.findNear("42") != null;
             });
@@ -90,7 +90,7 @@ class NearCacheIT {
                     }))
                     .isEmpty();
             products(redtier).invalidate("42");
-            await("it is gone there, too").atMost(PATIENCE).until(() -> steps.findNear("42") == null);
+            eventually("it is gone there, too").until(() -> steps.findNear("42") == null);
         }
     }
 
@@ -104,27 +104,23 @@ class NearCacheIT {
             awaitNear(there, "43", "another");
 
             here.invalidate("42");
-            await("the value is gone there")
-                    .atMost(PATIENCE)
-                    .until(() -> there.get("42", key -> "new").value().equals("new"));
+            eventually("the value is gone there")
+                    .until(() -> there.get("42", key -> "new").value(), "new"::equals);
             assertThat(there.get("43", key -> "never").source()).isEqualTo(Source.NEAR_HIT);
 
             awaitNear(there, "42", "new");
             here.put("42", "newer");
-            await("the new value is there")
-                    .atMost(PATIENCE)
-                    .until(() -> there.get("42", key -> "never").value().equals("newer"));
+            eventually("the new value is there")
+                    .until(() -> there.get("42", key -> "never").value(), "newer"::equals);
             awaitNear(there, "42", "newer");
             here.put("42", "newest", (key, value) -> {});
-            await("the written value is there")
-                    .atMost(PATIENCE)
-                    .until(() -> there.get("42", key -> "newest").value().equals("newest"));
+            eventually("the written value is there")
+                    .until(() -> there.get("42", key -> "newest").value(), "newest"::equals);
 
             awaitNear(there, "43", "another");
             here.invalidateAll();
-            await("all values are gone there")
-                    .atMost(PATIENCE)
-                    .until(() -> there.get("43", key -> "new").value().equals("new"));
+            eventually("all values are gone there")
+                    .until(() -> there.get("43", key -> "new").value(), "new"::equals);
         }
     }
 
@@ -172,9 +168,8 @@ class NearCacheIT {
             redis.set("catalog:products:{42}", "\"new\"");
             assertThat(products.get("42", key -> "never")).isEqualTo(new Lookup<>("old", Source.NEAR_HIT));
             redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.PUBSUB));
-            await("memory is not trusted any more")
-                    .atMost(PATIENCE)
-                    .until(() -> products.get("42", key -> "never").value().equals("new"));
+            eventually("memory is not trusted any more")
+                    .until(() -> products.get("42", key -> "never").value(), "new"::equals);
             awaitNear(products, "42", "new");
         }
     }
@@ -188,9 +183,8 @@ class NearCacheIT {
             awaitNear(there, "42", "old");
 
             redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.PUBSUB));
-            await("it asks Redis again")
-                    .atMost(PATIENCE)
-                    .until(() -> there.get("42", key -> "never").source().equals(Source.HIT));
+            eventually("it asks Redis again")
+                    .until(() -> there.get("42", key -> "never").source(), Source.HIT::equals);
             products(one).invalidateAll();
 
             await("the value is gone there")
@@ -208,9 +202,8 @@ class NearCacheIT {
             awaitNear(products, "42", "lamp");
             awaitNear(products, "43", "chair");
             own.kill();
-            await("the loss is noticed")
-                    .atMost(PATIENCE)
-                    .until(() -> products.get("42", key -> "loaded").source() == Source.STALE);
+            eventually("the loss is noticed")
+                    .until(() -> products.get("42", key -> "loaded").source(), source -> source == Source.STALE);
             assertThat(products.get("42", key -> "loaded").value()).isEqualTo("lamp");
             assertThat(products.get("new", key -> "loaded")).isEqualTo(new Lookup<>("loaded", Source.BYPASS));
             assertThat(products.invalidate("43")).isFalse();
@@ -219,9 +212,8 @@ class NearCacheIT {
                     .isEqualTo(new Lookup<>("loaded", Source.BYPASS));
 
             REDIS.servers().restart(own);
-            await("what was kept is forgotten once Redis is back")
-                    .atMost(PATIENCE)
-                    .until(() -> products.get("42", key -> "new").value().equals("new"));
+            eventually("what was kept is forgotten once Redis is back")
+                    .until(() -> products.get("42", key -> "new").value(), "new"::equals);
         }
     }
 
@@ -243,18 +235,16 @@ class NearCacheIT {
                     file,
                     PolicyDocuments.write(cacheDocument(REDIS.server().address(), "\"ttl\": \"1h\"")
                             .withGeneration(3)));
-            await("the value comes from Redis again")
-                    .atMost(PATIENCE)
-                    .until(() -> products.get("42", key -> "never").source() == Source.HIT);
+            eventually("the value comes from Redis again")
+                    .until(() -> products.get("42", key -> "never").source(), source -> source == Source.HIT);
             Files.write(
                     file,
                     PolicyDocuments.write(
                             cacheDocument(REDIS.server().address(), NEAR).withGeneration(4)));
             awaitNear(products, "42", "lamp");
             Files.write(file, PolicyDocuments.write(withoutCaches().withGeneration(6)));
-            await("the cache is gone")
-                    .atMost(PATIENCE)
-                    .until(() -> products.get("42", key -> "loaded").source() == Source.BYPASS);
+            eventually("the cache is gone")
+                    .until(() -> products.get("42", key -> "loaded").source(), source -> source == Source.BYPASS);
             Files.write(
                     file,
                     PolicyDocuments.write(

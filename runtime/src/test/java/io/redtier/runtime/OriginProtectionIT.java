@@ -1,6 +1,7 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -90,8 +91,8 @@ class OriginProtectionIT {
 
     /** Answers when each other caller waits or has returned. A caller that is still on its way would need a further load. */
     private Product queryWhenAllWait(String id) {
-        return query(id, () -> await().pollInterval(Duration.ofMillis(10))
-                .atMost(Duration.ofSeconds(60))
+        return query(id, () -> eventually()
+                .pollInterval(Duration.ofMillis(10))
                 .until(() -> returned.get()
                                 + meters.get("redtier.cache.reads.waiting")
                                         .gauge()
@@ -195,8 +196,9 @@ class OriginProtectionIT {
                 "\"stampedeProtection\": {\"lease\": \"2s\"}, \"loadLimit\": {\"maxConcurrent\": 3, \"queueTimeout\": \"100s\"}");
         var readers = crowd(i -> read(path, "k" + i, this::query));
         awaitRunning(3);
-        await().ignoreExceptions()
-                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 3);
+        eventually()
+                .ignoreExceptions()
+                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value(), actual -> actual == CALLERS - 3);
         // As if the leases of the waiting callers had expired.
         try (var jedis = server.connect()) {
             jedis.flushAll();
@@ -216,7 +218,7 @@ class OriginProtectionIT {
         start(PATIENT + ", \"loadLimit\": {\"maxConcurrent\": 1, \"maxQueued\": 0}");
         Product cached = read(path, "cached", id -> new Product(id, List.of()));
         var slow = CompletableFuture.supplyAsync(() -> read(path, "slow", this::query), threads);
-        await().until(() -> running.get() == 1);
+        eventually().until(running::get, actual -> actual == 1);
 
         assertThat(read(path, "cached", this::query)).isEqualTo(cached);
         assertThatThrownBy(() -> read(path, "other", this::query)).hasMessageContaining("loadLimit.maxQueued (0)");
@@ -233,14 +235,16 @@ class OriginProtectionIT {
     void aRejectedCallerGetsAStaleValueIfThePolicyAllowsOne() {
         start("\"nearCache\": {\"ttl\": \"500ms\"}, \"onRedisFailure\": {\"mode\": \"ServeStale\"},"
                 + " \"loadLimit\": {\"maxConcurrent\": 1, \"maxQueued\": 0}");
-        await().until(() -> cache().get("old", id -> new Product(id, List.of())).source() == Source.NEAR_HIT);
+        eventually()
+                .until(() ->
+                        cache().get("old", id -> new Product(id, List.of())).source() == Source.NEAR_HIT);
         try (var jedis = server.connect()) {
             jedis.flushAll();
         }
         var unused = threads.submit(() -> cache().get("slow", this::query));
-        await().until(() -> running.get() == 1);
+        eventually().until(running::get, actual -> actual == 1);
 
-        await().until(() -> cache().get("old", this::query).source() == Source.STALE);
+        eventually().until(() -> cache().get("old", this::query).source(), source -> source == Source.STALE);
         assertThatThrownBy(() -> cache().get("unknown", this::query)).isInstanceOf(LoadRejectedException.class);
     }
 
@@ -267,7 +271,12 @@ class OriginProtectionIT {
         AsyncCache<Product> async = redtier.asyncCache("products", Product.class);
         var page = async.get("page", id -> {
             var unused = threads.submit(() -> cache().get("part", this::query));
-            await().until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == 1);
+            eventually()
+                    .until(
+                            () -> meters.get("redtier.cache.loads.queued")
+                                    .gauge()
+                                    .value(),
+                            actual -> actual == 1);
             return async.get("part", part -> CompletableFuture.completedFuture(query(part)))
                     .thenApply(Lookup::value);
         });
@@ -302,8 +311,9 @@ class OriginProtectionIT {
     void aWarmUpWaitsForCallersAndASuspendedCacheIsBounded() {
         start("\"suspended\": true, \"warmUp\": {}, \"loadLimit\": {\"maxConcurrent\": 1, \"queueTimeout\": \"100s\"}");
         var readers = crowd(i -> cache().get("42", this::query));
-        await().ignoreExceptions()
-                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value() == CALLERS - 1);
+        eventually()
+                .ignoreExceptions()
+                .until(() -> meters.get("redtier.cache.loads.queued").gauge().value(), actual -> actual == CALLERS - 1);
         var warmUp = cache().warmUp(limit -> List.of("top"), ids -> {
             assertThat(loads).hasValue(CALLERS);
             return Map.of();

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
@@ -10,6 +10,7 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.ReplyLoss;
+import io.redtier.runtime.testing.RoundTrips;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class OrphanedLeasesIT {
     private static final String VALUE = KeySchema.cacheKey("catalog:", "products", "tea");
     private static final String LEASE = KeySchema.leaseKey(VALUE);
     private static final String POLICY = """
-            "ttl": "1h", "stampedeProtection": {"lease": "100s", "maxWait": "2s"}""";
+            "ttl": "1h", "stampedeProtection": {"lease": "1h", "maxWait": "2s"}""";
     private static final String WRITE_THROUGH = POLICY + ", \"strategy\": \"WriteThrough\"";
 
     private final RedisServers servers = new RedisServers();
@@ -67,7 +68,7 @@ class OrphanedLeasesIT {
                 .document(Documents.cacheDocument(address, policy))
                 .build();
         Instances.awaitConnected(redtier);
-        await().until(() -> cache().get("warm", key -> "lamp").isHit());
+        eventually().until(() -> cache().get("warm", key -> "lamp").isHit());
     }
 
     private static Redtier.Builder shortTimeout() {
@@ -101,7 +102,7 @@ class OrphanedLeasesIT {
     }
 
     private void assertAnotherInstanceStores() {
-        await("the lease is released").atMost(Duration.ofSeconds(40)).until(() -> !redis.exists(LEASE));
+        eventually("the lease is released").until(() -> !redis.exists(LEASE));
         try (Redtier other = Instances.withProducts(server, POLICY)) {
             assertThat(other.cache("products", String.class).get("tea", key -> "new"))
                     .isEqualTo(new Lookup<>("new", Source.LOADED));
@@ -130,7 +131,7 @@ class OrphanedLeasesIT {
                     throw new IllegalStateException("no database");
                 }))
                 .hasMessageContaining("no database");
-        await("the release is repeated")
+        eventually("the release is repeated")
                 .until(() -> redis.info("errorstats").matches("(?s).*NOREPLICAS:count=([4-9]|\\d\\d).*"));
         assertThat(redis.exists(LEASE)).isTrue();
 
@@ -165,10 +166,10 @@ class OrphanedLeasesIT {
             });
             started.join();
             var holder = readAsync("tea", () -> origin);
-            await().until(() -> redis.exists(LEASE));
+            eventually().until(() -> redis.exists(LEASE));
             proxy.loseEvery(1);
             var second = readAsync("tea", () -> origin);
-            await().until(() -> meters.find("redtier.redis.errors").counter() != null);
+            eventually().until(() -> meters.find("redtier.redis.errors").counter() != null);
             proxy.loseEvery(Integer.MAX_VALUE);
 
             assertAnotherInstanceStores();
@@ -211,10 +212,12 @@ class OrphanedLeasesIT {
     void aLateReleaseKeepsAValueThatWasWrittenSince() {
         start(server.address(), WRITE_THROUGH);
         cache().put("tea", "green", (key, value) -> rejectWrites(true));
+        long scripts = RoundTrips.scripts(server);
         rejectWrites(false);
         assertThat(cache().put("tea", "black")).isTrue();
 
-        await().during(Duration.ofSeconds(1)).until(() -> !redis.exists(LEASE));
+        eventually().during(Duration.ofSeconds(1)).until(() -> !redis.exists(LEASE));
+        eventually("the put and two releases").until(() -> RoundTrips.scripts(server) - scripts, count -> count >= 3);
         assertThat(read(Path.BLOCKING, () -> "loaded")).isEqualTo(new Lookup<>("black", Source.HIT));
     }
 
@@ -225,8 +228,10 @@ class OrphanedLeasesIT {
             other.cache("products", String.class).put("tea", "black", (key, value) -> {
                 String writer = redis.get(LEASE).substring("w1:".length());
                 cache().put("tea", "green", (sameKey, otherValue) -> rejectWrites(true));
+                long scripts = RoundTrips.scripts(server);
                 rejectWrites(false);
-                await().during(Duration.ofSeconds(1)).until(() -> ("w0:" + writer).equals(redis.get(LEASE)));
+                eventually("two releases").until(() -> RoundTrips.scripts(server) - scripts, count -> count >= 2);
+                eventually().during(Duration.ofSeconds(1)).until(() -> redis.get(LEASE), ("w0:" + writer)::equals);
                 assertThat(redis.pttl(LEASE)).isPositive();
             });
         }
@@ -263,7 +268,7 @@ class OrphanedLeasesIT {
             return Map.of("tea", "green");
         });
         firstAttempt.get();
-        await().until(() -> redis.info("errorstats").matches("(?s).*NOREPLICAS:count=([3-9]|\\d\\d).*"));
+        eventually().until(() -> redis.info("errorstats").matches("(?s).*NOREPLICAS:count=([3-9]|\\d\\d).*"));
         rejectWrites(false);
 
         assertThat(warmUp.get().outcome()).isEqualTo(WarmUp.Outcome.DONE);

@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -100,7 +101,7 @@ class OverBudgetCacheIT {
             assertThat(cache.get("42", this::load).value()).isEqualTo(1234);
             try (Listening unused = over.writeBehind("products", Integer.class)
                     .flushWith(batch -> batch.changes().forEach(change -> written.put(change.key(), change.value())))) {
-                await().atMost(Duration.ofMinutes(1)).until(() -> written.equals(Map.of("42", 1234)));
+                eventually().until(() -> written, Map.of("42", 1234)::equals);
             }
         }
     }
@@ -148,7 +149,7 @@ class OverBudgetCacheIT {
             Set<String> done = ConcurrentHashMap.newKeySet();
             over.queue("mail", String.class).add("welcome");
             other.queue("mail", String.class).work(job -> done.add(job.payload()));
-            await().atMost(Duration.ofMinutes(1)).until(() -> done.contains("welcome"));
+            eventually().until(() -> done, actual -> actual.contains("welcome"));
         }
     }
 
@@ -159,8 +160,7 @@ class OverBudgetCacheIT {
             for (int i = 0; i < 20; i++) {
                 over.cache("products", Integer.class).get("hot", this::load);
             }
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                            redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
+            eventually().untilAsserted(() -> assertThat(redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
                     .map(json ->
                             InstanceReport.read(json).orElseThrow().caches().get("products"))
                     .anyMatch(counts -> counts != null && counts.hotKeys().equals(Map.of("hot", 20L))));

@@ -3,9 +3,9 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.Instances;
@@ -13,7 +13,6 @@ import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,7 @@ class PasswordIT {
 
                 redis.configSet("requirepass", "second");
                 redis.clientKill(new ClientKillParams().skipMe(ClientKillParams.SkipMe.YES));
-                await("calls are suspended").atMost(40, TimeUnit.SECONDS).until(() -> {
+                eventually("calls are suspended").until(() -> {
                     assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.BYPASS);
                     return !redtier.health().clusters().get(CLUSTER);
                 });
@@ -47,8 +46,7 @@ class PasswordIT {
                         .hasMessageContaining("WRONGPASS");
 
                 Files.writeString(password, "second");
-                await("the right password is used")
-                        .atMost(40, TimeUnit.SECONDS)
+                eventually("the right password is used")
                         .until(() -> products.get("42", key -> "lamp").isHit());
             }
         }

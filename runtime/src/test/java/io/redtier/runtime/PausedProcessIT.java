@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limits;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.testing.Peer;
@@ -28,9 +28,9 @@ class PausedProcessIT {
                         PolicyDocuments.write(
                                 document(standalone(servers.primary().address()), limits)),
                         "busy")) {
-            await().atMost(Duration.ofMinutes(2))
+            eventually()
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> calls(app).matches(ALL_WITH_REDIS));
+                    .until(() -> calls(app), actual -> actual.matches(ALL_WITH_REDIS));
 
             for (int pause = 1; pause <= 6; pause++) {
                 app.pause(Duration.ofSeconds(6));

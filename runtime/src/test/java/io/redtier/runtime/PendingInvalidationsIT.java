@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -104,7 +104,7 @@ class PendingInvalidationsIT {
             assertThat(read(other)).isEqualTo("old");
             assertThat(pending()).isPositive();
             recover();
-            patiently().until(() -> read(other).equals("new"));
+            patiently().until(() -> read(other), "new"::equals);
             patiently().until(() -> cache.get("1", key -> "new").isHit());
         }
     }
@@ -227,7 +227,7 @@ class PendingInvalidationsIT {
             redis.aclSetUser("default", "+@all");
             redis.publish(KeySchema.policyChannel(Documents.WORKLOAD), "2");
 
-            patiently().until(() -> read(other).equals("new"));
+            patiently().until(() -> read(other), "new"::equals);
         }
     }
 
@@ -269,7 +269,7 @@ class PendingInvalidationsIT {
 
     private void recover() {
         acceptWrites();
-        patiently().until(() -> pending() == 0);
+        patiently().until(this::pending, actual -> actual == 0);
     }
 
     private double pending() {
@@ -293,6 +293,6 @@ class PendingInvalidationsIT {
     }
 
     private static ConditionFactory patiently() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(20));
+        return eventually().pollInterval(Duration.ofMillis(20));
     }
 }

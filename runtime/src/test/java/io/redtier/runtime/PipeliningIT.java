@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -81,9 +81,8 @@ class PipeliningIT {
         redis.clientPause(TimeUnit.MINUTES.toMillis(2), ClientPauseMode.WRITE);
         Crowd<T> crowd = Crowd.of(CALLERS, call);
         try {
-            await("all have come")
+            eventually("all have come")
                     .pollInterval(Duration.ofMillis(20))
-                    .atMost(60, TimeUnit.SECONDS)
                     .until(() -> crowd.areAllIn("io.redtier.runtime.redis"));
         } finally {
             redis.clientUnpause();
@@ -223,9 +222,8 @@ class PipeliningIT {
             });
             for (int i = 0; i < 5; i++) {
                 int seen = sure.get();
-                await("some decisions more, or all")
+                eventually("some decisions more, or all")
                         .pollInterval(Duration.ofMillis(5))
-                        .atMost(60, TimeUnit.SECONDS)
                         .until(() -> sure.get() > seen + 50 || crowd.isOver());
                 redis.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal", "SKIPME", "yes");
             }
@@ -253,8 +251,7 @@ class PipeliningIT {
             } finally {
                 redis.clientUnpause();
             }
-            await("Redis decides again")
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("Redis decides again")
                     .until(() -> !redtier.limiter().check("l", "somebody", 1).degraded());
         }
     }

@@ -5,9 +5,9 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.document.InstanceReport;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,15 +72,13 @@ class PolicyChangeIT {
         try (Redtier redtier = Instances.patient().policyDirectory(policies).build();
                 Jedis redis = server.connect()) {
             write(PolicyDocuments.write(document(standalone(server.address()), shared)));
-            await("the instance has told that it lives")
-                    .atMost(60, TimeUnit.SECONDS)
-                    .until(() -> redis.zcard(instances) == 1);
+            eventually("the instance has told that it lives")
+                    .until(() -> redis.zcard(instances), actual -> actual == 1);
             write(PolicyDocuments.write(
                     document(standalone("localhost:" + server.port()), shared).withGeneration(2)));
             awaitGeneration(redtier, 2);
             double told = redis.zrangeWithScores(instances, -1, -1).get(0).getScore();
-            await("it has told so over its new connection, too")
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("it has told so over its new connection, too")
                     .until(() -> redis.zrangeWithScores(instances, 0, -1).stream()
                             .anyMatch(instance -> instance.getScore() > told));
             assertThat(redis.zcard(instances)).isEqualTo(1);
@@ -124,12 +121,10 @@ class PolicyChangeIT {
     }
 
     private static void awaitReport(Jedis redis, String what, Predicate<InstanceReport> expected) {
-        await("the only instance " + what)
-                .atMost(60, TimeUnit.SECONDS)
-                .until(() -> redis.hvals(KeySchema.reportsKey(WORKLOAD)).stream()
-                        .map(json -> InstanceReport.read(json).orElseThrow())
-                        .filter(report -> report.instance().equals("catalog-0"))
-                        .anyMatch(expected));
+        eventually("the only instance " + what).until(() -> redis.hvals(KeySchema.reportsKey(WORKLOAD)).stream()
+                .map(json -> InstanceReport.read(json).orElseThrow())
+                .filter(report -> report.instance().equals("catalog-0"))
+                .anyMatch(expected));
     }
 
     @Test
@@ -154,26 +149,22 @@ class PolicyChangeIT {
 
             write(PolicyDocuments.write(full.withGeneration(3)));
             awaitGeneration(redtier, 3);
-            await("handles given out earlier use the new policy")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> products.get("42", key -> "lamp").source() == Source.HIT);
+            eventually("handles given out earlier use the new policy")
+                    .until(() -> products.get("42", key -> "lamp").source(), source -> source == Source.HIT);
             payment.acquire("7").close();
 
             write("{\"schemaVersion\": 1".getBytes(StandardCharsets.UTF_8));
-            await("the damaged file is reported")
-                    .atMost(30, TimeUnit.SECONDS)
+            eventually("the damaged file is reported")
                     .until(() -> redtier.health().lastDocumentError().isPresent());
             assertThat(redtier.generation()).isEqualTo(3);
 
             publish(redis, "{}");
             publish(redis, json(full.withGeneration(2)));
             publish(redis, json(empty.withGeneration(4)));
-            await("the newer document in Redis is taken by announcement")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> {
-                        redis.publish(KeySchema.policyChannel(WORKLOAD), "4");
-                        return redtier.generation() == 4;
-                    });
+            eventually("the newer document in Redis is taken by announcement").until(() -> {
+                redis.publish(KeySchema.policyChannel(WORKLOAD), "4");
+                return redtier.generation() == 4;
+            });
             assertThat(redtier.revision()).isEqualTo(empty.revision());
             assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.BYPASS);
             assertThatThrownBy(() -> payment.tryAcquire("7")).isInstanceOf(UnknownPolicyException.class);
@@ -189,8 +180,7 @@ class PolicyChangeIT {
             awaitGeneration(redtier, 5);
             assertThat(redtier.health().lastDocumentError()).isEmpty();
             assertThat(products.get("42", key -> "lamp").source()).isEqualTo(Source.HIT);
-            await("the listener hears of the last one, in the thread that took it")
-                    .atMost(30, TimeUnit.SECONDS)
+            eventually("the listener hears of the last one, in the thread that took it")
                     .untilAsserted(() -> assertThat(heard).containsExactly(3L, 4L, 5L));
         }
     }
@@ -205,12 +195,10 @@ class PolicyChangeIT {
                 Jedis redis = second.connect()) {
             assertThat(redtier.cache("products", String.class).put("42", "lamp"))
                     .isTrue();
-            await("a damaged document in the first one is reported")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> {
-                        publish(left, "{}");
-                        return redtier.health().lastDocumentError().isPresent();
-                    });
+            eventually("a damaged document in the first one is reported").until(() -> {
+                publish(left, "{}");
+                return redtier.health().lastDocumentError().isPresent();
+            });
             write(PolicyDocuments.write(document(standalone(second.address())).withGeneration(2)));
             awaitGeneration(redtier, 2);
             assertThat(redtier.health().lastDocumentError())
@@ -231,11 +219,11 @@ class PolicyChangeIT {
             assertThat(redtier.health().lastDocumentError()).isEmpty();
             // By hand: neither generation nor revision are those of the new content.
             write(json.replace("\"ttl\":\"1h\"", "\"ttl\":\"2h\"").getBytes(StandardCharsets.UTF_8));
-            await("the edited file is reported").atMost(30, TimeUnit.SECONDS).untilAsserted(() -> assertThat(
-                            redtier.health().lastDocumentError())
-                    .get()
-                    .asString()
-                    .contains("generation 1 is already in effect with different content"));
+            eventually("the edited file is reported")
+                    .untilAsserted(() -> assertThat(redtier.health().lastDocumentError())
+                            .get()
+                            .asString()
+                            .contains("generation 1 is already in effect with different content"));
         }
     }
 
@@ -248,8 +236,7 @@ class PolicyChangeIT {
                         .build();
                 Jedis redis = server.connect()) {
             Set<String> seen = new HashSet<>();
-            await("another connection subscribes, as its node might have vanished")
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("another connection subscribes, as its node might have vanished")
                     .until(() -> {
                         Matcher id = Pattern.compile("(?m)^id=(\\d+)").matcher(redis.clientList(ClientType.PUBSUB));
                         while (id.find()) {
@@ -277,8 +264,7 @@ class PolicyChangeIT {
     }
 
     private static void awaitGeneration(Redtier redtier, long generation) {
-        await("generation " + generation + " is in force")
-                .atMost(30, TimeUnit.SECONDS)
-                .until(() -> redtier.generation() == generation);
+        eventually("generation " + generation + " is in force")
+                .until(redtier::generation, actual -> actual == generation);
     }
 }

@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.testing.Instances;
@@ -63,13 +63,13 @@ class PurgeEvictionIT {
                 cache.invalidateAll();
             }
             cache.put("42", "old");
-            await().until(() -> redis.exists(GENERATION));
+            eventually().until(() -> redis.exists(GENERATION));
             once(TAGS, Cache::invalidateAll);
             redis.del(GENERATION, COPY);
             switch (meanwhile) {
                 case AN_INSTANCE_STARTS ->
-                    once(TAGS, other -> await().until(
-                                    () -> other.get("none", key -> null).value() == null && redis.exists(GENERATION)));
+                    once(TAGS, other -> eventually()
+                            .until(() -> other.get("none", key -> null).value() == null && redis.exists(GENERATION)));
                 case A_TAG_IS_INVALIDATED -> once(TAGS, other -> other.invalidateTags(List.of("other")));
                 case NOTHING -> {}
             }
@@ -88,7 +88,7 @@ class PurgeEvictionIT {
             MemoryFaults.allowEviction(redis);
             Cache<String> cache = reader.cache("products", String.class);
             assertThat(cache.get("42", key -> "new").value()).isEqualTo("old");
-            await().until(() -> redis.exists(GENERATION));
+            eventually().until(() -> redis.exists(GENERATION));
             redis.del(GENERATION);
             Thread.sleep(1010);
             // The hit does not wait for the repair.
@@ -101,7 +101,7 @@ class PurgeEvictionIT {
             } finally {
                 redis.clientUnpause();
             }
-            await().until(() -> redis.exists(GENERATION, COPY) == 2);
+            eventually().until(() -> redis.exists(GENERATION, COPY), actual -> actual == 2);
         }
     }
 
@@ -112,7 +112,7 @@ class PurgeEvictionIT {
             MemoryFaults.allowEviction(redis);
             redis.configSet("maxmemory-policy", "allkeys-lfu");
             reader.cache("products", String.class).get("42", key -> "value");
-            await().until(() -> redis.exists(GENERATION));
+            eventually().until(() -> redis.exists(GENERATION));
             // A new key starts at 5.
             assertThat(List.of(GENERATION, COPY)).allMatch(key -> redis.objectFreq(key) > 8);
         }
@@ -144,10 +144,10 @@ class PurgeEvictionIT {
             behind.put("42", "old");
             purging.invalidateAll();
             redis.del(GENERATION, KeySchema.generationCopyKey("catalog:", "products"));
-            await().until(() -> behind.get("none", key -> null).value() == null && redis.exists(GENERATION));
+            eventually().until(() -> behind.get("none", key -> null).value() == null && redis.exists(GENERATION));
 
             purging.get("none", key -> null);
-            await().until(() -> behind.get("42", key -> "new").value().equals("new"));
+            eventually().until(() -> behind.get("42", key -> "new").value(), "new"::equals);
         }
     }
 }

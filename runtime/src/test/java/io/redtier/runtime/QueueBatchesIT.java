@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.FirstFormatQueue;
 import io.redtier.runtime.testing.Instances;
@@ -59,7 +59,7 @@ class QueueBatchesIT {
     }
 
     private static ConditionFactory soon() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(60));
+        return eventually().pollInterval(Duration.ofMillis(20));
     }
 
     private static NewJob<String> job(String id) {
@@ -80,7 +80,7 @@ class QueueBatchesIT {
                 .map(QueueBatchesIT::job)
                 .toList());
         mail.work(this::handle);
-        soon().until(() -> ran.contains("slow 1"));
+        soon().until(() -> ran, actual -> actual.contains("slow 1"));
         try (Jedis redis = REDIS.server().connect()) {
             assertThat(redis.xpending(BASE + ":ready", "workers").getTotal()).isEqualTo(2);
         }
@@ -89,7 +89,7 @@ class QueueBatchesIT {
 
     private void finishTheSlowJob(Queue<String> mail) {
         slowMayEnd.countDown();
-        soon().until(() -> mail.stats().equals(EMPTY));
+        soon().until(mail::stats, EMPTY::equals);
     }
 
     @Test
@@ -101,7 +101,7 @@ class QueueBatchesIT {
 
         List<String> calls = RoundTrips.during(REDIS.server(), "queue:{mail}", () -> {
             mail.work(job -> done.countDown());
-            soon().until(() -> done.getCount() == 0);
+            soon().until(done::getCount, actual -> actual == 0);
         });
 
         assertThat(calls.size()).isLessThan(jobs / 2);
@@ -131,7 +131,7 @@ class QueueBatchesIT {
         Queue<String> mail = reserveBehindASlowJob();
 
         instance(1).work(this::handle);
-        soon().until(() -> ran.contains("behind 1"));
+        soon().until(() -> ran, actual -> actual.contains("behind 1"));
 
         finishTheSlowJob(mail);
         assertThat(ran).containsExactly("first 1", "short 1", "slow 1", "behind 1");
@@ -149,7 +149,7 @@ class QueueBatchesIT {
             other.add("again");
         });
 
-        soon().until(() -> ran.contains("behind 1"));
+        soon().until(() -> ran, actual -> actual.contains("behind 1"));
     }
 
     @Test
@@ -160,7 +160,7 @@ class QueueBatchesIT {
             assertThat(taken.id() + " " + taken.attempt()).isEqualTo("behind 1");
 
             slowMayEnd.countDown();
-            soon().until(() -> mail.job("last").orElseThrow().state() == JobInfo.State.Completed);
+            soon().until(() -> mail.job("last").orElseThrow().state(), state -> state == JobInfo.State.Completed);
 
             assertThat(old.complete(taken)).isTrue();
         }
@@ -183,7 +183,7 @@ class QueueBatchesIT {
             assertThat(taken.id()).isEqualTo("behind");
 
             slowMayEnd.countDown();
-            soon().until(() -> mail.job("last").orElseThrow().state() == JobInfo.State.Completed);
+            soon().until(() -> mail.job("last").orElseThrow().state(), state -> state == JobInfo.State.Completed);
 
             assertThat(old.complete(taken)).isTrue();
         }
@@ -214,7 +214,7 @@ class QueueBatchesIT {
                 }
             }
         }
-        soon().until(() -> mail.stats().equals(EMPTY));
+        soon().until(mail::stats, EMPTY::equals);
 
         assertThat(byOld).isNotEmpty();
         assertThat(attempts).hasSize(jobs);

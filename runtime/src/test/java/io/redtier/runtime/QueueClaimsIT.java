@@ -2,9 +2,10 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -13,17 +14,18 @@ import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.RoundTrips;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,10 +62,6 @@ class QueueClaimsIT {
         return redtier;
     }
 
-    private static ConditionFactory soon(String reason) {
-        return await(reason).atMost(30, TimeUnit.SECONDS);
-    }
-
     @Test
     void aStalledWorkerDoesNotEndTheNextJobOfItsId() throws Exception {
         PolicyDocument document = payments(REDIS.server().address(), 1, 3, Duration.ofSeconds(1), Duration.ZERO);
@@ -92,16 +90,16 @@ class QueueClaimsIT {
                     throw new IllegalStateException("the bank is closed for a moment");
                 }
             });
-            soon("monday is done and forgotten").until(() -> pay.job("payout").isEmpty());
+            eventually("monday is done and forgotten").until(() -> pay.job("payout"), Optional::isEmpty);
             assertThat(pay.add(NewJob.of("tuesday").withId("payout")).isNew()).isTrue();
-            soon("tuesday is under way").until(() -> attempts.contains("tuesday 1"));
+            eventually("tuesday is under way").until(() -> attempts, actual -> actual.contains("tuesday 1"));
             wake.countDown();
             assertThat(awake.await(30, TimeUnit.SECONDS)).isTrue();
-            soon("the slow one has ended").until(() -> stalling.running() == 0);
+            eventually("the slow one has ended").until(stalling::running, actual -> actual == 0);
             stalling.close();
             assertThat(pay.job("payout").map(JobInfo::state)).contains(JobInfo.State.Running);
             end.countDown();
-            soon("tuesday is done").until(() -> pay.job("payout").isEmpty());
+            eventually("tuesday is done").until(() -> pay.job("payout"), Optional::isEmpty);
             assertThat(attempts).containsExactly("monday 2", "tuesday 1", "tuesday 2");
         }
     }
@@ -141,7 +139,7 @@ class QueueClaimsIT {
                     throw new IllegalStateException("the first of two attempts that count");
                 }
             });
-            soon("others do them").until(() -> pay.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            eventually("others do them").until(pay::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
         }
     }
 
@@ -161,15 +159,16 @@ class QueueClaimsIT {
                 end.await();
                 job.extend();
             });
-            soon("it is being done").until(() -> attempts.size() == 1);
+            eventually("it is being done").until(attempts::size, size -> size == 1);
             String key = KeySchema.policyKey(Documents.WORKLOAD);
             redis.set(key.getBytes(StandardCharsets.UTF_8), PolicyDocuments.write(after));
-            soon("the address has changed").until(() -> {
+            eventually("the address has changed").until(() -> {
                 redis.publish(key, "2");
                 return redtier.generation() == 2;
             });
             end.countDown();
-            soon("it is done").until(() -> pay.job("order").orElseThrow().state() == JobInfo.State.Completed);
+            eventually("it is done")
+                    .until(() -> pay.job("order").orElseThrow().state(), state -> state == JobInfo.State.Completed);
             assertThat(attempts).containsExactly(1);
         }
     }
@@ -188,14 +187,14 @@ class QueueClaimsIT {
                 attempts.add(job.attempt());
                 end.await();
             });
-            soon("it is being done").until(() -> attempts.size() == 1);
+            eventually("it is being done").until(attempts::size, size -> size == 1);
             second.queue("pay", String.class).work(job -> attempts.add(job.attempt()));
-            await("nobody else takes it")
-                    .during(Duration.ofMillis(2500))
-                    .atMost(20, TimeUnit.SECONDS)
-                    .until(() -> attempts.size() == 1);
+            throughout(Duration.ofMillis(2500), () -> RoundTrips.scripts(REDIS.server()), () -> assertThat(attempts)
+                    .as("nobody else takes it")
+                    .hasSize(1));
             end.countDown();
-            soon("it is done").until(() -> pay.job("order").orElseThrow().state() == JobInfo.State.Completed);
+            eventually("it is done")
+                    .until(() -> pay.job("order").orElseThrow().state(), state -> state == JobInfo.State.Completed);
         }
     }
 
@@ -217,7 +216,7 @@ class QueueClaimsIT {
                 pay.add(NewJob.of("x").withId("later").after(Duration.ofSeconds(1)));
                 stepBack(Duration.ofMinutes(10));
                 pay.work(job -> done.add(job.id()));
-                soon("both are done").until(() -> done.size() == 2);
+                eventually("both are done").until(done::size, size -> size == 2);
                 end.countDown();
             }
         }
@@ -242,7 +241,7 @@ class QueueClaimsIT {
                         throw new IllegalStateException("once");
                     }
                 });
-                soon("all are done").until(() -> pay.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+                eventually("all are done").until(pay::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
             } finally {
                 redis.configSet("maxmemory", "0");
             }
@@ -265,15 +264,15 @@ class QueueClaimsIT {
             Queue<String> pay = late.queue("pay", String.class);
             pay.add(NewJob.of("x").withId("first"));
             pay.add(NewJob.of("x").withId("second").after(Duration.ofSeconds(3)));
-            soon("the first is done").until(() -> done.contains("first"));
+            eventually("the first is done").until(() -> done, actual -> actual.contains("first"));
             String key = KeySchema.policyKey(Documents.WORKLOAD);
             redis.set(key.getBytes(StandardCharsets.UTF_8), PolicyDocuments.write(after));
-            soon("the prefix has changed").until(() -> {
+            eventually("the prefix has changed").until(() -> {
                 redis.publish(key, "2");
                 return redtier.generation() == 2;
             });
             redtier.queue("pay", String.class).add(NewJob.of("x").withId("third"));
-            soon("all are done").until(() -> done.size() == 3);
+            eventually("all are done").until(done::size, size -> size == 3);
             assertThat(redis.exists("goods:queue:{pay}:job:third")).isTrue();
         }
     }
@@ -295,12 +294,12 @@ class QueueClaimsIT {
             pay.add(NewJob.of("x").withId("left").after(Duration.ofSeconds(5)));
             String key = KeySchema.policyKey(Documents.WORKLOAD);
             redis.set(key.getBytes(StandardCharsets.UTF_8), PolicyDocuments.write(after.withGeneration(2)));
-            soon("the Redis has changed").until(() -> {
+            eventually("the Redis has changed").until(() -> {
                 redis.publish(key, "2");
                 return redtier.generation() == 2;
             });
             pay.add(NewJob.of("x").withId("new"));
-            soon("both are done").until(() -> done.containsAll(List.of("left", "new")));
+            eventually("both are done").until(() -> done, actual -> actual.containsAll(List.of("left", "new")));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -69,7 +69,7 @@ class QueueControlIT {
     }
 
     private Queue<String> start() {
-        return start(document(1, Duration.ofMinutes(1), 10_000, false));
+        return start(document(1, Duration.ofHours(1), 10_000, false));
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class QueueControlIT {
     }
 
     private static ConditionFactory soon() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(30));
+        return eventually().pollInterval(Duration.ofMillis(20));
     }
 
     private static JobInfo<String> awaitState(Queue<String> queue, String id, JobInfo.State state) {
@@ -102,7 +102,7 @@ class QueueControlIT {
         try {
             assertThat(awaitState(mails, "slow", JobInfo.State.Delayed).attempts())
                     .isEqualTo(1);
-            soon().until(() -> events.equals(List.of(JobEvent.Type.Failed)));
+            soon().until(() -> events, List.of(JobEvent.Type.Failed)::equals);
         } finally {
             end.release(2);
         }
@@ -132,7 +132,7 @@ class QueueControlIT {
 
     @Test
     void doNotRetryMakesDeadLettersAndThoseAboveTheMaximumAreCounted() {
-        Queue<String> mails = start(document(1, Duration.ofMinutes(1), 2, false));
+        Queue<String> mails = start(document(1, Duration.ofHours(1), 2, false));
         mails.addAll(Stream.of("1", "2", "3", "4", "5").map(QueueControlIT::job).toList());
 
         mails.work(job -> {
@@ -140,7 +140,7 @@ class QueueControlIT {
         });
 
         try (Jedis redis = REDIS.server().connect()) {
-            soon().until(() -> "3".equals(redis.hget(KEYS + ":meta", "deleted")));
+            soon().until(() -> redis.hget(KEYS + ":meta", "deleted"), "3"::equals);
         }
         assertThat(mails.dead(0, 10))
                 .extracting(job -> job.id() + " " + job.attempts() + " " + job.error())
@@ -167,8 +167,7 @@ class QueueControlIT {
             throw new WorkerTerminatingException("terminating");
         });
 
-        soon().until(() ->
-                "terminating".equals(mails.job("poison").orElseThrow().error()));
+        soon().until(() -> mails.job("poison").orElseThrow().error(), "terminating"::equals);
         assertThat(runs).hasValue(4);
     }
 
@@ -192,7 +191,7 @@ class QueueControlIT {
 
         List<String> ran = new CopyOnWriteArrayList<>();
         mails.work(job -> ran.add(job.id().equals("m1") && mails.cancel("m1") ? "canceled while running" : job.id()));
-        soon().until(() -> mails.stats().waiting() + mails.stats().running() == 0);
+        soon().until(() -> mails.stats().waiting() + mails.stats().running(), actual -> actual == 0);
         assertThat(ran)
                 .hasSize(2498)
                 .doesNotHaveDuplicates()
@@ -203,12 +202,12 @@ class QueueControlIT {
 
     @Test
     void aPausedQueueCountsDueJobsAsWaitingAndRunsThemAfterItResumes() {
-        Queue<String> mails = start(document(1, Duration.ofMinutes(1), 10_000, true));
+        Queue<String> mails = start(document(1, Duration.ofHours(1), 10_000, true));
         mails.work(job -> {});
         IntStream.range(0, 12)
                 .forEach(i -> mails.add(job("due" + i).after(i < 5 ? Duration.ofMillis(1) : Duration.ofHours(1))));
 
-        soon().until(() -> mails.stats().oldestAge().toMillis() > 1500);
+        soon().until(() -> mails.stats().oldestAge().toMillis(), actual -> actual > 1500);
         assertThat(mails.stats())
                 .extracting(QueueStats::waiting, QueueStats::delayed)
                 .containsExactly(5L, 7L);
@@ -218,7 +217,7 @@ class QueueControlIT {
             redis.set(
                     key.getBytes(StandardCharsets.UTF_8),
                     PolicyDocuments.write(
-                            document(1, Duration.ofMinutes(1), 10_000, false).withGeneration(2)));
+                            document(1, Duration.ofHours(1), 10_000, false).withGeneration(2)));
             redis.publish(key, "2");
         }
         awaitState(mails, "due0", JobInfo.State.Completed);
@@ -226,7 +225,7 @@ class QueueControlIT {
 
     @Test
     void workersHoldNoMorePayloadsThanTheirMemoryAllows() {
-        StreamQueue<String> mails = (StreamQueue<String>) start(document(40, Duration.ofMinutes(1), 10_000, false));
+        StreamQueue<String> mails = (StreamQueue<String>) start(document(40, Duration.ofHours(1), 10_000, false));
         // Small jobs come first, so that the workers expect small ones.
         mails.addAll(IntStream.range(0, 140)
                 .mapToObj(i -> NewJob.of("x".repeat(i < 100 ? 1 : 500_000)))
@@ -244,7 +243,7 @@ class QueueControlIT {
                 },
                 new JobIntake(() -> true, new JobMemory(2_000_000)));
 
-        soon().until(() -> mails.stats().waiting() + mails.stats().running() == 0);
+        soon().until(() -> mails.stats().waiting() + mails.stats().running(), actual -> actual == 0);
         assertThat(most.get()).isBetween(2, 10);
     }
 }

@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.sentinel;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
@@ -55,33 +54,29 @@ class QueueFailoverIT {
                 });
                 redtier.writeBehind("products", String.class).flushWith(batch -> batch.changes()
                         .forEach(change -> origin.put(change.key(), change.value())));
-                patiently("the work has begun").until(() -> done.size() > 20);
+                eventually("the work has begun").until(done::size, size -> size > 20);
                 primary.kill();
 
-                patiently("jobs can be added again")
+                eventually("jobs can be added again")
                         .ignoreExceptionsInstanceOf(RedisUnavailableException.class)
                         .until(() -> mail.add(NewJob.of("after").withId("after")) != null);
-                patiently("changes are taken again")
+                eventually("changes are taken again")
                         .ignoreExceptionsInstanceOf(RedisUnavailableException.class)
                         .until(() -> producer.cache("products", String.class).put("k0", "after"));
-                patiently("every job is done").until(() -> done.size() == 301);
-                patiently("every change is written")
+                eventually("every job is done").until(done::size, size -> size == 301);
+                eventually("every change is written")
                         .until(() -> origin.size() == 100 && "after".equals(origin.get("k0")));
-                patiently("nothing is left")
+                eventually("nothing is left")
                         .until(() -> mail.stats().running() == 0 && mail.stats().waiting() == 0);
                 assertThat(mail.stats().dead()).isZero();
             }
         }
     }
 
-    private static ConditionFactory patiently(String reason) {
-        return await(reason).atMost(90, TimeUnit.SECONDS);
-    }
-
     private static void awaitReplicated(RedisServers.Server primary) {
         try (Jedis redis = primary.connect()) {
             redis.set("marker", "1");
-            patiently("the replica has acknowledged").until(() -> redis.waitReplicas(1, 1000) == 1);
+            eventually("the replica has acknowledged").until(() -> redis.waitReplicas(1, 1000), actual -> actual == 1);
         }
     }
 }

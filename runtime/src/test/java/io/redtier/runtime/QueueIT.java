@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -13,7 +13,6 @@ import io.redtier.runtime.testing.RoundTrips;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,11 +67,7 @@ class QueueIT {
     private static PolicyDocument document() {
         return queues(
                 standalone(server.address()),
-                Map.of("mail", queue(3, Duration.ofSeconds(30)), "hasty", queue(2, Duration.ofSeconds(1))));
-    }
-
-    private static ConditionFactory patiently(String reason) {
-        return await(reason).atMost(60, TimeUnit.SECONDS);
+                Map.of("mail", queue(3, Duration.ofHours(1)), "hasty", queue(2, Duration.ofSeconds(1))));
     }
 
     @Test
@@ -86,7 +80,7 @@ class QueueIT {
         assertThat(added.get(2499).id()).isEqualTo("m2499");
         assertThat(mail.stats().waiting()).isEqualTo(2500);
         try (Workers workers = mail.work(job -> done.add(job.payload()))) {
-            patiently("all are done").until(() -> done.size() == 2500 && workers.running() == 0);
+            eventually("all are done").until(() -> done.size() == 2500 && workers.running() == 0);
         }
         assertThat(mail.job("m7").orElseThrow())
                 .matches(job -> job.state() == JobInfo.State.Completed && job.attempts() == 1);
@@ -117,7 +111,7 @@ class QueueIT {
         CountDownLatch done = new CountDownLatch(jobs);
         List<String> calls = RoundTrips.during(server, "queue:{mail}", () -> {
             mail.work(job -> done.countDown());
-            patiently("all are done").until(() -> done.getCount() == 0);
+            eventually("all are done").until(done::getCount, actual -> actual == 0);
         });
         assertThat(calls).hasSizeLessThan(jobs * 3 / 2);
     }
@@ -136,16 +130,16 @@ class QueueIT {
                 }
                 job.progress(50);
             })) {
-                patiently("it is a dead letter").until(() -> mail.stats().dead() == 1);
+                eventually("it is a dead letter").until(() -> mail.stats().dead(), actual -> actual == 1);
                 mail.add(NewJob.of("alice").withId("good"));
-                patiently("the other is done").until(() -> state("good") == JobInfo.State.Completed);
+                eventually("the other is done").until(() -> state("good"), actual -> actual == JobInfo.State.Completed);
             }
             assertThat(attempts).hasValue(3);
             JobInfo<String> dead = mail.dead(0, 10).get(0);
             assertThat(dead.error()).isEqualTo("java.io.IOException: no such address");
             assertThat(dead.payload()).isEqualTo("nobody");
             assertThat(dead.attempts()).isEqualTo(3);
-            patiently("all events are heard").until(() -> events.size() == 5);
+            eventually("all events are heard").until(events::size, size -> size == 5);
             assertThat(events.stream().map(event -> event.type() + " " + event.id() + " " + event.attempt()))
                     .containsExactly(
                             "Failed bad 1", "Failed bad 2", "Dead bad 3", "Progress good 1", "Completed good 1");
@@ -154,7 +148,7 @@ class QueueIT {
         assertThat(mail.requeue("bad")).isFalse();
         assertThat(mail.stats()).matches(stats -> stats.waiting() == 1 && stats.dead() == 0);
         try (Workers workers = mail.work(job -> {})) {
-            patiently("it is done after all").until(() -> state("bad") == JobInfo.State.Completed);
+            eventually("it is done after all").until(() -> state("bad"), actual -> actual == JobInfo.State.Completed);
         }
     }
 
@@ -164,7 +158,7 @@ class QueueIT {
         try (Workers workers = mail.work(job -> {
             throw new IllegalStateException("never");
         })) {
-            patiently("it is a dead letter").until(() -> mail.stats().dead() == 1);
+            eventually("it is a dead letter").until(() -> mail.stats().dead(), actual -> actual == 1);
         }
         assertThat(mail.discard("bad")).isTrue();
         assertThat(mail.discard("bad")).isFalse();
@@ -181,7 +175,7 @@ class QueueIT {
         mail.add(NewJob.of("later").withId("later").after(Duration.ofMillis(1500)));
         List<Long> taken = new CopyOnWriteArrayList<>();
         try (Workers workers = mail.work(job -> taken.add(System.nanoTime()))) {
-            patiently("it is done").until(() -> taken.size() == 1);
+            eventually("it is done").until(taken::size, size -> size == 1);
         }
         assertThat(taken.get(0) - started)
                 .isGreaterThanOrEqualTo(Duration.ofMillis(1500).toNanos());
@@ -199,7 +193,7 @@ class QueueIT {
             now.decrementAndGet();
             done.incrementAndGet();
         })) {
-            patiently("all are done").until(() -> done.get() == 60);
+            eventually("all are done").until(done::get, actual -> actual == 60);
         }
         assertThat(most.get()).isBetween(2, 3);
     }
@@ -221,10 +215,10 @@ class QueueIT {
             }
             ended.add("slow " + job.attempt());
         })) {
-            patiently("the slow one ends").until(() -> hasty.job("slow")
+            eventually("the slow one ends").until(() -> hasty.job("slow")
                     .map(job -> job.state() == JobInfo.State.Completed)
                     .orElse(false));
-            patiently("the other is given up").until(() -> hasty.stats().dead() == 1);
+            eventually("the other is given up").until(() -> hasty.stats().dead(), actual -> actual == 1);
         }
         assertThat(ended).containsExactly("slow 1");
         assertThat(hasty.dead(0, 1).get(0).error())
@@ -244,7 +238,8 @@ class QueueIT {
         assertThat(workers.stop(Duration.ofMillis(100))).isFalse();
         AtomicInteger attempt = new AtomicInteger();
         try (Workers others = mail.work(job -> attempt.set(job.attempt()))) {
-            patiently("another does it, long before the visibility timeout").until(() -> attempt.get() == 2);
+            eventually("another does it, long before the visibility timeout")
+                    .until(attempt::get, actual -> actual == 2);
         }
     }
 
@@ -257,11 +252,11 @@ class QueueIT {
             queue.add(NewJob.of("later").after(Duration.ofHours(1)));
             queue.add("now");
             try (Workers workers = queue.work(job -> {})) {
-                patiently("the job is counted").until(() -> !meters.find("redtier.queue.jobs")
+                eventually("the job is counted").until(() -> !meters.find("redtier.queue.jobs")
                         .tag("result", "completed")
                         .timers()
                         .isEmpty());
-                patiently("the depth is shown")
+                eventually("the depth is shown")
                         .until(() -> meters.get("redtier.queue.depth")
                                         .tag("state", "delayed")
                                         .gauge()
@@ -275,18 +270,18 @@ class QueueIT {
     void keepsTheWorkersGoingWhenRedisComesBack() {
         RedisServers.Server own = servers.primary();
         PolicyDocument document = queues(standalone(own.address()), Map.of("mail", queue(2, Duration.ofSeconds(30))));
-        List<String> done = new ArrayList<>();
+        List<String> done = new CopyOnWriteArrayList<>();
         try (Redtier other = Instances.patient().document(document).build()) {
             Queue<String> queue = other.queue("mail", String.class);
             queue.work(job -> done.add(job.payload()));
             queue.add("before");
-            patiently("the first is done").until(() -> done.contains("before"));
+            eventually("the first is done").until(() -> done, actual -> actual.contains("before"));
             own.kill();
             servers.restart(own);
-            patiently("jobs can be added again")
+            eventually("jobs can be added again")
                     .ignoreExceptionsInstanceOf(RedisUnavailableException.class)
                     .until(() -> queue.add(NewJob.of("after").withId("after")) != null);
-            patiently("the second is done").until(() -> done.contains("after"));
+            eventually("the second is done").until(() -> done, actual -> actual.contains("after"));
         }
     }
 
@@ -296,8 +291,8 @@ class QueueIT {
 
     private static void awaitListener(String channel) {
         try (Jedis redis = server.connect()) {
-            patiently("it is listened to")
-                    .until(() -> redis.pubsubNumSub(channel).get(channel) == 1);
+            eventually("it is listened to")
+                    .until(() -> redis.pubsubNumSub(channel).get(channel), actual -> actual == 1);
         }
     }
 }

@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,15 +46,14 @@ class QueueKillsIT {
                     mail.addAll(IntStream.range(first, (kill + 1) * JOBS / KILLS)
                             .mapToObj(i -> NewJob.of(i).withId("j" + i))
                             .toList());
-                    await("jobs are being done")
-                            .atMost(60, TimeUnit.SECONDS)
-                            .until(() -> redis.hlen(QueueWorker.DONE) > first + 50);
+                    eventually("jobs are being done")
+                            .until(() -> redis.hlen(QueueWorker.DONE), actual -> actual > first + 50);
                     peers.get(kill).kill();
                     peers.add(Peer.start(json, "work", server.port()));
                 }
-                await("all are done").atMost(120, TimeUnit.SECONDS).until(() -> redis.hlen(QueueWorker.DONE) == JOBS);
-                await("nothing is left over").atMost(60, TimeUnit.SECONDS).until(() -> mail.stats()
-                        .equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+                eventually("all are done").until(() -> redis.hlen(QueueWorker.DONE), actual -> actual == JOBS);
+                eventually("nothing is left over")
+                        .until(mail::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
                 long repeated = redis.hvals(QueueWorker.DONE).stream()
                         .filter(count -> !count.equals("1"))
                         .count();

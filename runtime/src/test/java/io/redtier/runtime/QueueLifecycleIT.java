@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,10 +39,6 @@ class QueueLifecycleIT {
         Redtier redtier = Instances.patient().document(document).build();
         Instances.awaitConnected(redtier);
         return redtier;
-    }
-
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(60));
     }
 
     @Test
@@ -100,14 +95,14 @@ class QueueLifecycleIT {
                 Jedis redis = REDIS.server().connect()) {
             Queue<String> mails = redtier.queue("mails", String.class);
             mails.onEvent(event -> completed.add(event.id()), subscriptions::incrementAndGet);
-            soon().until(() -> subscriptions.get() == 1);
+            eventually().until(subscriptions::get, actual -> actual == 1);
 
             String key = KeySchema.policyKey(Documents.WORKLOAD);
             redis.set(
                     key.getBytes(StandardCharsets.UTF_8),
                     PolicyDocuments.write(
                             document("after:", Duration.ofMinutes(1)).withGeneration(2)));
-            soon().until(() -> {
+            eventually().until(() -> {
                 redis.publish(key, "2");
                 return subscriptions.get() == 2;
             });
@@ -115,7 +110,7 @@ class QueueLifecycleIT {
             mails.add(NewJob.of("ann").withId("moved"));
             mails.work(job -> {});
 
-            soon().until(() -> completed.contains("moved"));
+            eventually().until(() -> completed, actual -> actual.contains("moved"));
         }
     }
 }

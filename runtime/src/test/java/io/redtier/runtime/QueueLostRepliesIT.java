@@ -2,8 +2,8 @@ package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.QueueEntry;
@@ -14,7 +14,6 @@ import io.redtier.runtime.testing.ReplyLoss;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,10 +58,9 @@ class QueueLostRepliesIT {
                         .as("order " + i)
                         .isTrue();
             }
-            await("all are paid").atMost(60, TimeUnit.SECONDS).until(() -> paid.size() == JOBS);
+            eventually("all are paid").until(paid::size, size -> size == JOBS);
             line.loseEvery(Integer.MAX_VALUE);
-            await("nothing is left").atMost(60, TimeUnit.SECONDS).until(() -> pay.stats()
-                    .equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            eventually("nothing is left").until(pay::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
             assertThat(line.lost()).isGreaterThan(5);
         }
         assertThat(paid.values()).containsOnly(1);
@@ -84,10 +82,9 @@ class QueueLostRepliesIT {
                     .toList());
             line.loseEvery(15);
             pay.work(job -> paid.merge(job.id(), 1, Integer::sum));
-            await("all are paid").atMost(60, TimeUnit.SECONDS).until(() -> paid.size() == jobs);
+            eventually("all are paid").until(paid::size, size -> size == jobs);
             line.loseEvery(Integer.MAX_VALUE);
-            await("nothing is left").atMost(60, TimeUnit.SECONDS).until(() -> pay.stats()
-                    .equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            eventually("nothing is left").until(pay::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
             assertThat(line.lost()).isGreaterThan(5);
         }
         assertThat(paid.values()).containsOnly(1);
@@ -109,7 +106,7 @@ class QueueLostRepliesIT {
                             .mapToObj(i -> NewJob.of("x".repeat(900_000)).withId("order-" + i))
                             .toList());
             redtier.queue("pay", String.class).work(job -> paid.merge(job.id(), 1, Integer::sum));
-            await("all are paid").atMost(60, TimeUnit.SECONDS).until(() -> paid.size() == jobs);
+            eventually("all are paid").until(paid::size, size -> size == jobs);
             assertThat(line.longestReply()).isBetween(900_000L, 2_100_000L);
         }
     }

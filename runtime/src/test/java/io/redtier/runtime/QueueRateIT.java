@@ -1,7 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
+import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -10,13 +11,13 @@ import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.runtime.testing.RoundTrips;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -68,17 +69,11 @@ class QueueRateIT {
     }
 
     private static ConditionFactory soon() {
-        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(30));
+        return eventually().pollInterval(Duration.ofMillis(20));
     }
 
     private static long scriptCalls() {
-        try (Jedis redis = REDIS.server().connect()) {
-            return Pattern.compile("cmdstat_eval\\w*:calls=(\\d+)")
-                    .matcher(redis.info("commandstats"))
-                    .results()
-                    .mapToLong(calls -> Long.parseLong(calls.group(1)))
-                    .sum();
-        }
+        return RoundTrips.scripts(REDIS.server());
     }
 
     @AfterEach
@@ -102,7 +97,7 @@ class QueueRateIT {
 
         mails.addAll(jobs(20));
 
-        soon().until(() -> mails.stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+        soon().until(mails::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
         List<Long> millis = starts.stream()
                 .map(time -> (time - before) / 1_000_000)
                 .sorted()
@@ -122,12 +117,13 @@ class QueueRateIT {
 
         long before = System.nanoTime();
         long calls = scriptCalls();
-        soon().during(Duration.ofMillis(1500)).until(() -> attempts.size() == 1);
+        throughout(Duration.ofMillis(1500), QueueRateIT::scriptCalls, () -> assertThat(attempts)
+                .hasSize(1));
         assertThat(scriptCalls() - calls)
                 .isLessThan(8 + 2 * Duration.ofNanos(System.nanoTime() - before).toSeconds());
 
         publish(document("catalog:", 100, SECOND));
-        soon().until(() -> attempts.size() == 20);
+        soon().until(attempts::size, size -> size == 20);
         assertThat(attempts).containsOnly(1);
     }
 
@@ -136,12 +132,13 @@ class QueueRateIT {
         List<Integer> done = new CopyOnWriteArrayList<>();
         Queue<Integer> mails = start(1, HOUR, job -> done.add(job.payload()));
         mails.addAll(jobs(3));
-        soon().until(() -> done.size() == 1);
+        soon().until(done::size, size -> size == 1);
 
         publish(document("moved:", 1, HOUR));
-        soon().until(() -> mails.stats().waiting() == 0);
+        soon().until(() -> mails.stats().waiting(), actual -> actual == 0);
         mails.addAll(jobs(3));
 
-        soon().during(Duration.ofMillis(1500)).until(() -> done.size() == 1);
+        throughout(Duration.ofMillis(1500), QueueRateIT::scriptCalls, () -> assertThat(done)
+                .hasSize(1));
     }
 }

@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -86,8 +87,7 @@ class QueueRollOutIT {
             for (Future<?> worker : workers) {
                 worker.get(60, TimeUnit.SECONDS);
             }
-            await("nothing is left").atMost(60, TimeUnit.SECONDS).until(() -> mail.stats()
-                    .equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+            eventually("nothing is left").until(mail::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
         } finally {
             firstVersion.shutdownNow();
         }
@@ -132,9 +132,8 @@ class QueueRollOutIT {
                     .atMost(20, TimeUnit.SECONDS)
                     .until(() -> old.claim(1).isEmpty());
             end.countDown();
-            await("it is done")
-                    .atMost(20, TimeUnit.SECONDS)
-                    .until(() -> mail.job("x").orElseThrow().state() == JobInfo.State.Completed);
+            eventually("it is done")
+                    .until(() -> mail.job("x").orElseThrow().state(), state -> state == JobInfo.State.Completed);
             assertThat(mail.job("x").orElseThrow().attempts()).isEqualTo(2);
         }
     }

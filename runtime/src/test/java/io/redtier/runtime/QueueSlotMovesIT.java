@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.cluster;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RedisClusters;
@@ -27,7 +27,7 @@ class QueueSlotMovesIT {
         try (RedisServers servers = new RedisServers()) {
             RedisClusters nodes = RedisClusters.start(servers, false);
             try (Redtier redtier = Instances.patient()
-                    .document(queues(cluster(nodes.endpoints()), Map.of("mail", queue(16, Duration.ofSeconds(30)))))
+                    .document(queues(cluster(nodes.endpoints()), Map.of("mail", queue(16, Duration.ofHours(1)))))
                     .build()) {
                 Instances.awaitConnected(redtier);
                 Queue<Integer> mail = redtier.queue("mail", Integer.class);
@@ -45,16 +45,13 @@ class QueueSlotMovesIT {
                     nodes.moveSlot("catalog:queue:{mail}", shard, (shard + 1) % 3);
                     shard = (shard + 1) % 3;
                     moves++;
-                    await("the work goes on")
-                            .atMost(30, TimeUnit.SECONDS)
-                            .until(() -> done.size() > before + 100 || done.size() == JOBS);
+                    eventually("the work goes on").until(() -> done.size() > before + 100 || done.size() == JOBS);
                 }
-                await("every job is done").atMost(30, TimeUnit.SECONDS).until(() -> done.size() == JOBS);
+                eventually("every job is done").until(done::size, size -> size == JOBS);
                 assertThat(moves).isGreaterThan(1);
                 assertThat(done.values()).containsOnly(1);
-                await("only the delayed one is left")
-                        .atMost(30, TimeUnit.SECONDS)
-                        .until(() -> mail.stats().equals(new QueueStats(0, 0, 1, 0, Duration.ZERO)));
+                eventually("only the delayed one is left")
+                        .until(mail::stats, new QueueStats(0, 0, 1, 0, Duration.ZERO)::equals);
             }
         }
     }

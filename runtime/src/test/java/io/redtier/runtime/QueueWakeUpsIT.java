@@ -4,6 +4,7 @@ import static io.redtier.runtime.testing.Documents.cluster;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.queues;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -66,9 +67,7 @@ class QueueWakeUpsIT {
     }
 
     private static void soon(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofSeconds(30))
-                .until(condition);
+        eventually().pollInterval(Duration.ofMillis(5)).until(condition);
     }
 
     @ParameterizedTest

@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.document;
 import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -241,11 +240,10 @@ class RateLimiterOperationsIT {
         try (Redtier one = Instances.patient().document(document).build();
                 Redtier two = Instances.patient().document(document).build();
                 Jedis redis = own.connect()) {
-            await("both instances are known")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> redis.zcard("redtier:instances:{shop/deployment/catalog}") == 2);
+            eventually("both instances are known")
+                    .until(() -> redis.zcard("redtier:instances:{shop/deployment/catalog}"), actual -> actual == 2);
             // The later one knows of both, the earlier may have to ask once more.
-            await("both know of each other").atMost(40, TimeUnit.SECONDS).until(() -> {
+            eventually("both know of each other").until(() -> {
                 redis.publish("redtier:policies:{shop/deployment/catalog}", "1");
                 return redis.zrangeWithScores("redtier:instances:{shop/deployment/catalog}", 0, -1).stream()
                         .allMatch(instance -> instance.getScore() > started(redis));

@@ -5,9 +5,9 @@ import static io.redtier.runtime.recording.format.CacheEvent.Kind.LOAD;
 import static io.redtier.runtime.recording.format.CacheEvent.Kind.READ;
 import static io.redtier.runtime.recording.format.CacheEvent.Kind.UNCACHED;
 import static io.redtier.runtime.recording.format.CacheEvent.Kind.WRITE;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.recording.format.CacheEvent;
@@ -38,7 +38,6 @@ class RecordingIT {
     private static final String PLAIN = "\"ttl\": \"1h\"";
     private static final String KEY = "catalog:products:{secret-key}";
     private static final Duration LONG = Duration.ofMinutes(10);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -69,7 +68,7 @@ class RecordingIT {
             recorded = start(LONG);
             traffic.accept(redtier.cache("products", Item.class));
         }
-        await().atMost(PATIENCE).until(() -> !recorded.uploads().isEmpty());
+        eventually().until(() -> !recorded.uploads().isEmpty());
         return recorded.uploads().get(0).caches().get(0);
     }
 
@@ -189,7 +188,7 @@ class RecordingIT {
             Instances.awaitConnected(redtier);
             Recorded recorded = start(Duration.ofSeconds(5));
 
-            await().atMost(PATIENCE).until(() -> {
+            eventually().until(() -> {
                 redtier.cache("products", Item.class).get("a", Item::new);
                 redtier.cache("foreign", Item.class).get("a", Item::new);
                 return !recorded.uploads().isEmpty();
@@ -211,7 +210,7 @@ class RecordingIT {
 
             recorded.send(recorded.request().stopped());
 
-            await().atMost(PATIENCE).until(() -> Thread.getAllStackTraces().keySet().stream()
+            eventually().until(() -> Thread.getAllStackTraces().keySet().stream()
                     .noneMatch(thread -> thread.getName().equals("redtier-recording")));
         }
         assertThat(recorded.uploads()).isEmpty();

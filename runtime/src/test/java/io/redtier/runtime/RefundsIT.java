@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -120,7 +121,7 @@ class RefundsIT {
         Decision decision = limiter.check(LOGIN);
         network.loseEvery(1);
         respond(limiter, decision, 200);
-        await().atMost(Duration.ofSeconds(20)).until(() -> network.lost() >= 3);
+        eventually().until(network::lost, actual -> actual >= 3);
         network.loseEvery(Integer.MAX_VALUE);
         awaitRemaining(3);
     }

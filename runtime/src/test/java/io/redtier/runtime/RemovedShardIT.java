@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.redtier.runtime.document.PolicyDocuments;
@@ -56,7 +56,7 @@ class RemovedShardIT {
                 long lastCall = System.nanoTime();
 
                 giveAwayLastShard(cluster);
-                await("the instances are idle")
+                eventually("the instances are idle")
                         .until(() -> System.nanoTime() - lastCall
                                 > Duration.ofSeconds(1).toNanos());
                 cluster.primaries().get(2).kill();
@@ -79,10 +79,8 @@ class RemovedShardIT {
             transaction.sendCommand(Protocol.Command.CLUSTER, "BUMPEPOCH");
             transaction.exec();
         }
-        await("all Redis nodes know the new owner")
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> cluster.nodes().stream()
-                        .allMatch(node -> RedisClusters.run(node, "INFO").contains("cluster_size:2")));
+        eventually("all Redis nodes know the new owner").until(() -> cluster.nodes().stream()
+                .allMatch(node -> RedisClusters.run(node, "INFO").contains("cluster_size:2")));
     }
 
     private static Redtier start(RedisClusters cluster) {

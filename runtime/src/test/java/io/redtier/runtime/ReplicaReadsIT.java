@@ -1,6 +1,7 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,7 +44,7 @@ class ReplicaReadsIT {
         products = redtier.cache("products", String.class);
         Instances.awaitConnected(redtier);
         products.put("42", "lamp");
-        await("the replica answers reads").atMost(60, TimeUnit.SECONDS).until(() -> answeredByReplica("42"));
+        eventually("the replica answers reads").until(() -> answeredByReplica("42"));
     }
 
     @AfterEach
@@ -99,7 +100,7 @@ class ReplicaReadsIT {
     private void awaitReplicated() {
         try (Jedis redis = primary.connect()) {
             redis.set("marker", "1");
-            await("the replica has it all").atMost(60, TimeUnit.SECONDS).until(() -> redis.waitReplicas(1, 1000) == 1);
+            eventually("the replica has it all").until(() -> redis.waitReplicas(1, 1000), actual -> actual == 1);
         }
     }
 
@@ -114,6 +115,7 @@ class ReplicaReadsIT {
             }
             redis.configSet("requirepass", "");
         }
+        // The state of an unused replica is also discarded after a minute.
         await("the replica answers all reads").atMost(15, TimeUnit.SECONDS).until(() -> IntStream.range(0, 20)
                 .allMatch(i -> answeredByReplica("42")));
     }
@@ -124,14 +126,14 @@ class ReplicaReadsIT {
             // Its primary is nowhere now, and it goes on to answer with what it has.
             redis.replicaof("127.0.0.1", 1);
             products.put("42", "chair");
-            await("the primary answers").atMost(60, TimeUnit.SECONDS).until(() -> !answeredByReplica("42"));
+            eventually("the primary answers").until(() -> !answeredByReplica("42"));
             assertThat(redis.get("catalog:products:{42}")).isEqualTo("\"lamp\"");
             for (int i = 0; i < 100; i++) {
                 assertThat(products.get("42", key -> "never").value()).isEqualTo("chair");
             }
             redis.replicaof("127.0.0.1", primary.port());
         }
-        await("it answers again").atMost(60, TimeUnit.SECONDS).until(() -> answeredByReplica("42"));
+        eventually("it answers again").until(() -> answeredByReplica("42"));
         assertThat(products.get("42", key -> "never").value()).isEqualTo("chair");
 
         replica.kill();

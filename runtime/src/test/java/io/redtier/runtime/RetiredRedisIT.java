@@ -5,8 +5,8 @@ import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
@@ -81,13 +81,12 @@ class RetiredRedisIT {
                     document("shop/other", REDIS.servers().primary().address()).withGeneration(2);
             String key = KeySchema.policyKey(WORKLOAD);
             redis.set(key, new String(PolicyDocuments.write(elsewhere), StandardCharsets.UTF_8));
-            await("the policies are elsewhere").atMost(60, TimeUnit.SECONDS).until(() -> {
+            eventually("the policies are elsewhere").until(() -> {
                 redis.publish(key, "2");
                 return redtier.generation() == 2;
             });
 
-            await("it reports by the new document, to the Redis of the former one")
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("it reports by the new document, to the Redis of the former one")
                     .until(() -> redis.hvals(KeySchema.reportsKey(WORKLOAD)).stream()
                             .flatMap(json -> InstanceReport.read(json).stream())
                             .anyMatch(report -> report.generation() == 2

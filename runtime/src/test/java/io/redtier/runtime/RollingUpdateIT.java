@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,24 +55,21 @@ class RollingUpdateIT {
         next.close();
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(60));
-    }
-
     @Test
     void anUnreadableJobWaitsWithoutUsingAnAttempt() {
         Queue<Next> orders = next.queue("orders", Next.class);
         String id = orders.add(new Next("1", "spring")).id();
         old.queue("orders", Old.class).add(new Old("2"));
         try (Workers unused = old.queue("orders", Old.class).work(job -> received.add(job.payload()))) {
-            soon().until(() -> received.contains(new Old("2"))
-                    && orders.job(id).orElseThrow().error() != null);
+            eventually()
+                    .until(() -> received.contains(new Old("2"))
+                            && orders.job(id).orElseThrow().error() != null);
         }
         assertThat(orders.job(id).orElseThrow().attempts()).isZero();
         assertThat(orders.job(id).orElseThrow().error()).contains("waits for an instance", "Old.coupon");
 
         orders.work(job -> received.add(List.of(job.payload(), job.attempt())));
-        soon().until(() -> received.contains(List.of(new Next("1", "spring"), 1)));
+        eventually().until(() -> received, actual -> actual.contains(List.of(new Next("1", "spring"), 1)));
     }
 
     @Test
@@ -86,12 +82,12 @@ class RollingUpdateIT {
         assertThat(old.cache("carts", Old.class).get("n1", key -> null).value()).isEqualTo(new Old("n1"));
 
         flush(old, Old.class);
-        soon().until(() -> received.contains(new Old("o")));
+        eventually().until(() -> received, actual -> actual.contains(new Old("o")));
         assertThat(next.cache("carts", Next.class).get("n1", key -> null).value())
                 .isEqualTo(changes.get(1));
 
         flush(next, Next.class);
-        soon().until(() -> received.containsAll(changes));
+        eventually().until(() -> received, actual -> actual.containsAll(changes));
         assertThat(next.writeBehind("carts", Next.class).stats().dead()).isZero();
     }
 
@@ -104,7 +100,7 @@ class RollingUpdateIT {
         flush(old, Old.class);
 
         WriteBehind<Next> carts = next.writeBehind("carts", Next.class);
-        soon().until(() -> {
+        eventually().until(() -> {
             backdateWaits();
             return orders.stats().dead() == 1 && carts.stats().dead() == 1;
         });
@@ -123,16 +119,17 @@ class RollingUpdateIT {
                 .toList();
         orders.addAll(jobs.stream().map(NewJob::of).toList());
         // Each attempt ends between two rounds unless the machine is busy.
-        soon().until(() -> {
+        eventually().until(() -> {
             try (Workers unused = old.queue("orders", Old.class).work(job -> received.add(job.payload()))) {
-                soon().pollInterval(Duration.ofMillis(10))
+                eventually()
+                        .pollInterval(Duration.ofMillis(10))
                         .until(() -> orders.stats().delayed() == jobs.size());
             }
             return orders.stats().delayed() == jobs.size();
         });
 
         orders.work(job -> received.add(job.payload()));
-        soon().until(() -> received.size() == jobs.size());
+        eventually().until(() -> received.size() == jobs.size());
         assertThat(received).containsExactlyElementsOf(jobs);
     }
 
@@ -158,14 +155,14 @@ class RollingUpdateIT {
         old.cache("carts", Old.class).put(keys.get(11_001), new Old("last"));
 
         flush(old, Old.class);
-        soon().until(() -> received.contains(new Old("last")));
+        eventually().until(() -> received, actual -> actual.contains(new Old("last")));
 
         // The flusher has passed the unreadable change of this key, which must not outlive the newer one.
         old.cache("carts", Old.class).put(keys.get(0), new Old("newer"));
-        soon().until(() -> received.contains(new Old("newer")));
+        eventually().until(() -> received, actual -> actual.contains(new Old("newer")));
         old.close();
         flush(next, Next.class);
-        soon().until(() -> next.writeBehind("carts", Next.class).stats().pending() == 0);
+        eventually().until(() -> next.writeBehind("carts", Next.class).stats().pending(), actual -> actual == 0);
         assertThat(received).hasSize(11_002).doesNotContain(new Next("first", "spring"));
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,7 +56,7 @@ class SlowNetworkIT {
         Instances.awaitConnected(redtier);
         cache = redtier.cache("products", String.class);
         async = redtier.asyncCache("products", String.class);
-        await().until(() -> cache.put("small", "tea") && cache.put("large", LARGE) && cache.invalidate("absent"));
+        eventually().until(() -> cache.put("small", "tea") && cache.put("large", LARGE) && cache.invalidate("absent"));
     }
 
     @AfterEach
@@ -81,7 +82,7 @@ class SlowNetworkIT {
     }
 
     private void awaitTransferred(long bytes) {
-        await().pollInterval(Duration.ofMillis(5)).until(() -> link.transferred() > bytes);
+        eventually().pollInterval(Duration.ofMillis(5)).until(link::transferred, actual -> actual > bytes);
     }
 
     @ParameterizedTest
@@ -151,7 +152,7 @@ class SlowNetworkIT {
     void aHitDoesNotWaitForAnotherRoundTrip(String api) {
         connect(100, 10_000);
         // A busy machine only adds time, while a call that waits for others does so in every measurement.
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertHitsDoNotWait(api));
+        eventually().untilAsserted(() -> assertHitsDoNotWait(api));
     }
 
     private void assertHitsDoNotWait(String api) {

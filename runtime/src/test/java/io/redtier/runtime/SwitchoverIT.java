@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -64,11 +64,11 @@ class SwitchoverIT {
                                         Documents.writeBehind(10_000)),
                                 document.locks(),
                                 Map.of())
-                        .withQueues(Map.of("mail", Documents.queue(4, Duration.ofSeconds(60))))
+                        .withQueues(Map.of("mail", Documents.queue(4, Duration.ofHours(1))))
                         .withGeneration(1))
                 .build();
         Instances.awaitConnected(redtier);
-        await().until(() -> redtier.cache("products", String.class).put("warm", "lamp"));
+        eventually().until(() -> redtier.cache("products", String.class).put("warm", "lamp"));
     }
 
     private Server startStandalone(Redtier.Builder builder) {
@@ -125,8 +125,7 @@ class SwitchoverIT {
         assertThat(counter().get()).isEqualTo(CALLS);
         assertThat(redtier.writeBehind("views", String.class).stats().pending()).isEqualTo(CALLS);
         assertThat(redtier.lock("payment").explain("k0").leaseLeft()).isNull();
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> mail().stats().equals(new QueueStats(0, 0, 0, 0, Duration.ZERO)));
+        eventually().until(() -> mail().stats(), new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
         assertThat(ran).hasSize(CALLS).doesNotHaveDuplicates();
     }
 
@@ -200,12 +199,13 @@ class SwitchoverIT {
                 }
                 return count;
             });
-            await().until(() -> counter().get() > 100);
+            eventually().until(() -> counter().get(), actual -> actual > 100);
             redis.clientPause(60_000, ClientPauseMode.WRITE);
             TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
             redis.configSet("min-replicas-to-write", "1");
             redis.clientUnpause();
-            await().until(() -> counted.isDone() || redis.info("errorstats").contains("NOREPLICAS"));
+            eventually()
+                    .until(() -> counted.isDone() || redis.info("errorstats").contains("NOREPLICAS"));
             stop.countDown();
             redis.configSet("min-replicas-to-write", "0");
             assertThat(counted.get()).isEqualTo(counter().get());
@@ -283,7 +283,7 @@ class SwitchoverIT {
             }
             finish.await();
         });
-        await().until(() -> mail().job(id).orElseThrow().progress() == 40);
+        eventually().until(() -> mail().job(id).orElseThrow().progress(), actual -> actual == 40);
         assertThat(mail().job(id).orElseThrow().attempts()).isEqualTo(1);
         finish.countDown();
     }

@@ -4,6 +4,7 @@ import static io.redtier.runtime.document.UnusableNode.AUTHENTICATION_FAILED;
 import static io.redtier.runtime.document.UnusableNode.UNREACHABLE;
 import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,8 +32,6 @@ import redis.clients.jedis.params.ClientKillParams;
 
 /** An instance names the Redis nodes that it cannot use in its health and its report, until they have recovered. */
 class UnusableNodesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private final RedisServers servers = new RedisServers();
 
     @TempDir
@@ -62,10 +61,9 @@ class UnusableNodesIT {
         setPassword(failing, "other");
         awaitHealth(() -> read(keyOf(failingShard)), false, expected);
         awaitReport(reports, expected);
-        await().atMost(PATIENCE)
-                .ignoreException(RedisUnavailableException.class)
-                .untilAsserted(() ->
-                        redtier.lock("payment").acquire(keyOf(reportShard)).close());
+        eventually().ignoreException(RedisUnavailableException.class).untilAsserted(() -> redtier.lock("payment")
+                .acquire(keyOf(reportShard))
+                .close());
 
         setPassword(failing, "secret");
         awaitHealth(() -> {}, true);
@@ -149,7 +147,8 @@ class UnusableNodesIT {
     }
 
     private void awaitHealth(Runnable traffic, boolean primariesUsable, UnusableNode... expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        // An unused replica is also forgotten after a minute.
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             traffic.run();
             Health health = redtier.health();
             assertThat(health.unusableNodes()).containsExactly(expected);
@@ -158,7 +157,7 @@ class UnusableNodesIT {
     }
 
     private static void awaitReport(Server server, UnusableNode... expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        eventually().untilAsserted(() -> {
             try (Jedis redis = server.connect()) {
                 // An announcement makes the instance report immediately.
                 redis.publish(KeySchema.policyChannel(WORKLOAD), "1");

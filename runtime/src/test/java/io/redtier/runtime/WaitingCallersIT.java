@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -54,8 +54,8 @@ class WaitingCallersIT {
     }
 
     private void awaitWaiting(int reads) {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> meters.get("redtier.cache.reads.waiting").gauge().value() == reads);
+        eventually()
+                .until(() -> meters.get("redtier.cache.reads.waiting").gauge().value(), actual -> actual == reads);
     }
 
     private CompletableFuture<Lookup<String>> get() {
@@ -92,8 +92,7 @@ class WaitingCallersIT {
             long start = System.nanoTime();
             redis.configResetStat();
             // Each poll of a held lease calls PTTL once.
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> redis.info("commandstats").matches("(?s).*cmdstat_pttl:calls=\\d\\d.*"));
+            eventually().until(() -> redis.info("commandstats").matches("(?s).*cmdstat_pttl:calls=\\d\\d.*"));
             long polls =
                     Long.parseLong(redis.info("commandstats").replaceAll("(?s).*cmdstat_pttl:calls=(\\d+).*", "$1"));
             assertThat(polls)
@@ -119,7 +118,7 @@ class WaitingCallersIT {
                     throw new IllegalStateException("one row is corrupt");
                 }));
         List<Future<?>> bulks = new ArrayList<>(List.of(getAll.get()));
-        await().atMost(Duration.ofSeconds(60)).until(() -> queries.get() == 1);
+        eventually().until(queries::get, actual -> actual == 1);
         Stream.generate(getAll).limit(5).forEach(bulks::add);
         awaitWaiting(10);
         CompletableFuture<Lookup<String>> single = get();

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -15,14 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,10 +43,6 @@ class WriteBehindFailuresIT {
         return cacheDocument(REDIS.server().address(), cache);
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(40));
-    }
-
     private void write(BatchWriter.Batch<String> batch) {
         batch.changes().forEach(change -> origin.put(change.key(), change.value()));
     }
@@ -68,7 +62,7 @@ class WriteBehindFailuresIT {
                         }
                         write(batch);
                     })) {
-                soon().until(() -> origin.size() == 20);
+                eventually().until(origin::size, size -> size == 20);
             }
         }
     }
@@ -89,7 +83,7 @@ class WriteBehindFailuresIT {
                 for (int i = 1; i <= 3; i++) {
                     int dead = i;
                     products.put("42", "refused " + i);
-                    soon().until(() -> changes.stats().dead() == dead);
+                    eventually().until(() -> changes.stats().dead(), actual -> actual == dead);
                 }
                 refusing.set(false);
                 List<WriteBehind.DeadChange<String>> dead = changes.dead(10);
@@ -99,10 +93,10 @@ class WriteBehindFailuresIT {
                         .isEqualTo("refused 3");
                 assertThat(changes.requeue(dead.get(2).id())).isTrue();
                 assertThat(changes.requeue(dead.get(0).id())).isTrue();
-                soon().until(() -> written.equals(List.of("refused 3")));
+                eventually().until(() -> written, List.of("refused 3")::equals);
                 assertThat(changes.requeue(dead.get(1).id())).isTrue();
                 products.put("43", "last");
-                soon().until(() -> written.contains("last"));
+                eventually().until(() -> written, actual -> actual.contains("last"));
                 assertThat(written).containsExactly("refused 3", "last");
                 assertThat(changes.stats()).matches(stats -> stats.pending() == 0 && stats.dead() == 0);
             }
@@ -132,10 +126,11 @@ class WriteBehindFailuresIT {
             try (Listening flusher = redtier.writeBehind("products", Heavy.class)
                     .flushWith(batch -> batch.changes().forEach(change -> written.add(change.value())))) {
                 try (Jedis redis = REDIS.server().connect()) {
-                    soon().until(() -> redis.keys("catalog:behind:*:owner").size() == 8);
+                    eventually()
+                            .until(() -> redis.keys("catalog:behind:*:owner").size(), size -> size == 8);
                 }
                 Heavy.SHORT_OF_MEMORY.set(false);
-                soon().until(() -> written.size() == 40);
+                eventually().until(written::size, size -> size == 40);
             }
         }
     }
@@ -154,7 +149,7 @@ class WriteBehindFailuresIT {
             try (Listening flusher = redtier.writeBehind("products", String.class)
                     .flushWith(batch ->
                             batch.changes().forEach(change -> written.add(change.key() + " " + change.value())))) {
-                soon().until(() -> written.contains("42 old place") && written.contains("43 new place"));
+                eventually().until(() -> written.contains("42 old place") && written.contains("43 new place"));
             }
             assertThat(written.subList(written.indexOf("43 new place"), written.size()))
                     .doesNotContain("43 old place");
@@ -172,7 +167,7 @@ class WriteBehindFailuresIT {
             products.put("46", "new place");
             try (Listening flusher =
                     redtier.writeBehind("products", String.class).flushWith(this::write)) {
-                soon().until(() -> origin.size() == 2);
+                eventually().until(origin::size, size -> size == 2);
             }
             assertThat(origin).containsEntry("45", "old place").containsEntry("46", "new place");
         }
@@ -195,9 +190,9 @@ class WriteBehindFailuresIT {
                         }
                         batch.changes().forEach(change -> written.add(change.value()));
                     })) {
-                soon().until(() -> written.contains("new place"));
-                soon().until(() ->
-                        redis.keys("*behind:*:changes").stream().allMatch(changes -> redis.xlen(changes) == 0));
+                eventually().until(() -> written, actual -> actual.contains("new place"));
+                eventually().until(() -> redis.keys("*behind:*:changes").stream()
+                        .allMatch(changes -> redis.xlen(changes) == 0));
             }
             assertThat(written).containsExactly("new place");
         }
@@ -215,9 +210,12 @@ class WriteBehindFailuresIT {
             assertThat(origin).containsEntry("43", "direct");
             try (Listening flusher =
                     redtier.writeBehind("products", String.class).flushWith(this::write)) {
-                soon().until(() -> "direct".equals(origin.get("42")));
-                soon().until(() ->
-                        redtier.writeBehind("products", String.class).stats().pending() == 0);
+                eventually().until(() -> origin.get("42"), "direct"::equals);
+                eventually()
+                        .until(() -> redtier.writeBehind("products", String.class)
+                                        .stats()
+                                        .pending()
+                                == 0);
             }
             assertThat(origin).containsEntry("42", "direct");
         }
@@ -235,6 +233,6 @@ class WriteBehindFailuresIT {
         String json = new String(PolicyDocuments.write(next), StandardCharsets.UTF_8)
                 .replaceFirst("\"revision\" *: *\"[^\"]*\" *,?", "");
         Files.writeString(policies.resolve("policies.json"), text.isEmpty() ? json : json.replace(text, by));
-        soon().until(() -> redtier.generation() == 2);
+        eventually().until(redtier::generation, actual -> actual == 2);
     }
 }

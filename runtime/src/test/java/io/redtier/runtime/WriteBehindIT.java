@@ -4,9 +4,9 @@ import static io.redtier.runtime.testing.Documents.cache;
 import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.PolicyDocument;
@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,10 +75,6 @@ class WriteBehindIT {
         return products(standalone(server.address()), writeBehind(maxPending));
     }
 
-    private static ConditionFactory patiently(String reason) {
-        return await(reason).atMost(60, TimeUnit.SECONDS);
-    }
-
     private void write(BatchWriter.Batch<String> batch) {
         batches.add(batch);
         batch.changes()
@@ -106,7 +100,7 @@ class WriteBehindIT {
         assertThat(origin).containsEntry("42", "lamp");
         assertThat(changes.stats()).matches(stats -> stats.pending() == 31 && stats.dead() == 0);
         try (Listening flusher = changes.flushWith(this::write)) {
-            patiently("all is written").until(() -> changes.stats().pending() == 0);
+            eventually("all is written").until(() -> changes.stats().pending(), actual -> actual == 0);
         }
         assertThat(origin).containsEntry("42", "lamp 29").containsEntry("43", "null");
         assertThat(read("42")).isEqualTo("lamp 29");
@@ -128,7 +122,7 @@ class WriteBehindIT {
             try (Listening flusher = changes.flushWith(this::write)) {
                 for (int i = 0; i < 5; i++) {
                     products.put("42", "lamp " + i);
-                    patiently("it is written").until(() -> changes.stats().pending() == 0);
+                    eventually("it is written").until(() -> changes.stats().pending(), actual -> actual == 0);
                 }
             }
         }
@@ -156,13 +150,13 @@ class WriteBehindIT {
         })) {
             products.put("bad", "worse");
             assertThat(read("bad")).isEqualTo("worse");
-            patiently("it is a dead letter, once others could be written").until(() -> {
+            eventually("it is a dead letter, once others could be written").until(() -> {
                 for (int i = 0; i < 20; i++) {
                     products.put("good " + i, "fine");
                 }
                 return changes.stats().dead() == 1;
             });
-            patiently("the others are written").until(() -> changes.stats().pending() == 0);
+            eventually("the others are written").until(() -> changes.stats().pending(), actual -> actual == 0);
             assertThat(origin).containsEntry("good 19", "fine").containsEntry("bad", "before");
             assertThat(read("bad")).as("what was not written is served no more").isEqualTo("before");
             WriteBehind.DeadChange<String> dead = changes.dead(10).get(0);
@@ -175,7 +169,7 @@ class WriteBehindIT {
             assertThat(changes.requeue(dead.id())).isTrue();
             assertThat(changes.requeue(dead.id())).isFalse();
             assertThat(changes.discard(dead.id())).isFalse();
-            patiently("it is written after all").until(() -> "worse".equals(origin.get("bad")));
+            eventually("it is written after all").until(() -> origin.get("bad"), "worse"::equals);
         }
     }
 
@@ -185,7 +179,7 @@ class WriteBehindIT {
         try (Listening flusher = changes.flushWith(batch -> {
             throw new ChangeRefusedException("value too long for column", null);
         })) {
-            patiently("it is a dead letter")
+            eventually("it is a dead letter")
                     .until(() -> changes.stats().dead() == 1 && changes.stats().pending() == 0);
         }
     }
@@ -204,10 +198,10 @@ class WriteBehindIT {
             for (int i = 0; i < 200; i++) {
                 products.put("p" + i, "v" + i);
             }
-            patiently("it was tried again and again").until(() -> refused.size() > 100);
+            eventually("it was tried again and again").until(refused::size, size -> size > 100);
             assertThat(changes.stats()).matches(stats -> stats.pending() == 200 && stats.dead() == 0);
             down.set(false);
-            patiently("all is written").until(() -> changes.stats().pending() == 0);
+            eventually("all is written").until(() -> changes.stats().pending(), actual -> actual == 0);
         }
         assertThat(origin).hasSize(200).containsEntry("p199", "v199");
         assertThat(changes.stats().dead()).isZero();
@@ -240,12 +234,12 @@ class WriteBehindIT {
                                     standalone(server.address()),
                                     cache(Duration.ofSeconds(2), OnRedisFailure.Mode.Bypass))
                             .withGeneration(2)));
-            patiently("the new policy is in force").until(() -> other.generation() == 2);
+            eventually("the new policy is in force").until(other::generation, actual -> actual == 2);
             values.put("43", "chair");
             assertThat(other.writeBehind("products", String.class).stats().pending())
                     .isEqualTo(1);
             try (Listening flusher = other.writeBehind("products", String.class).flushWith(this::write)) {
-                patiently("it is written").until(() -> "lamp".equals(origin.get("42")));
+                eventually("it is written").until(() -> origin.get("42"), "lamp"::equals);
             }
         }
     }

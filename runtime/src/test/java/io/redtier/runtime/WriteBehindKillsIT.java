@@ -3,8 +3,8 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -15,7 +15,6 @@ import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.Tier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
@@ -46,15 +45,13 @@ class WriteBehindKillsIT {
                             products.put("k" + key, kill * ROUNDS + round);
                         }
                         if (round == ROUNDS / 2) {
-                            await("changes are being written")
-                                    .atMost(60, TimeUnit.SECONDS)
-                                    .until(() -> redis.llen(FlushWorker.LOG) > before);
+                            eventually("changes are being written")
+                                    .until(() -> redis.llen(FlushWorker.LOG), actual -> actual > before);
                             peers.get(kill).kill();
                         }
                     }
                 }
-                await("all is written")
-                        .atMost(120, TimeUnit.SECONDS)
+                eventually("all is written")
                         .until(() -> redtier.writeBehind("products", Integer.class)
                                         .stats()
                                         .pending()

@@ -1,8 +1,8 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.Documents.cacheDocument;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.ZoneHint;
@@ -11,7 +11,6 @@ import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.RedisServers.Server;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +23,6 @@ import redis.clients.jedis.params.ClientKillParams;
 class ZoneLocalReadsIT {
 
     private static final int READS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String NEARBY = "127.0.0.2";
 
     @Test
@@ -46,25 +44,22 @@ class ZoneLocalReadsIT {
                 Cache<String> products = redtier.cache("products", String.class);
                 Instances.awaitConnected(redtier);
                 products.put("42", "lamp");
-                await("without a hint, both replicas serve reads")
-                        .atMost(PATIENCE)
+                eventually("without a hint, both replicas serve reads")
                         .until(() -> served(remote, products) > 0 && served(nearby, products) > 0);
 
                 String reports = KeySchema.reportsKey(Documents.WORKLOAD);
-                await().atMost(PATIENCE).until(() -> redis.exists(reports));
+                eventually().until(() -> redis.exists(reports));
                 redis.hset(
                         reports,
                         ZoneHint.field(redis.hkeys(reports).iterator().next()),
                         new ZoneHint("zone-a", List.of("10.0.0.9", NEARBY)).write());
                 redis.publish(KeySchema.policyChannel(Documents.WORKLOAD), "1"); // The instance reports immediately.
-                await("the nearby replica serves all reads")
-                        .atMost(PATIENCE)
+                eventually("the nearby replica serves all reads")
                         .until(() -> served(remote, products) == 0 && served(nearby, products) >= READS);
 
                 nearby.kill();
-                await("the remote replica serves all reads")
-                        .atMost(PATIENCE)
-                        .until(() -> served(remote, products) >= READS);
+                eventually("the remote replica serves all reads")
+                        .until(() -> served(remote, products), actual -> actual >= READS);
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.redtier.runtime.async;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.context.AppContext;
 import java.util.ArrayList;
@@ -72,9 +72,7 @@ class AsyncOperationsTest {
                 });
             }
             CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, operations.callbacks());
-            await("it runs while all the others block")
-                    .atMost(30, TimeUnit.SECONDS)
-                    .until(() -> other.isDone() && blocked.get() == 50);
+            eventually("it runs while all the others block").until(() -> other.isDone() && blocked.get() == 50);
         } finally {
             end.countDown();
         }

@@ -2,8 +2,8 @@ package io.redtier.runtime.identity;
 
 import static io.redtier.runtime.testing.KeyServer.ISSUER;
 import static io.redtier.runtime.testing.KeyServer.payload;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ class KeyRotationIT {
     private static final String NEW_TOKEN = NEW.sign(payload("'sub': 'ann'"));
     private static final Duration NEVER = Duration.ofDays(1);
     private static final Duration SOON = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final KeyServer server = new KeyServer(OLD);
     private volatile PolicyDocument document = document("'jwksUrl': '" + server.url() + "'");
@@ -55,7 +53,7 @@ class KeyRotationIT {
         server.publish(OLD, NEW);
 
         assertThat(verify(NEW_TOKEN)).isEqualTo(TokenResult.UNKNOWN_KEY);
-        eventually(() -> assertThat(verify(NEW_TOKEN)).isEqualTo(TokenResult.VALID));
+        eventually().untilAsserted(() -> assertThat(verify(NEW_TOKEN)).isEqualTo(TokenResult.VALID));
         assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.VALID);
     }
 
@@ -66,7 +64,9 @@ class KeyRotationIT {
             assertThat(verify(NEW_TOKEN)).isEqualTo(TokenResult.UNKNOWN_KEY);
         }
 
-        await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> server.requests() == 1);
+        eventually()
+                .during(Duration.ofMillis(200))
+                .until(() -> verify(NEW_TOKEN) == TokenResult.UNKNOWN_KEY && server.requests() == 1);
     }
 
     @Test
@@ -78,7 +78,7 @@ class KeyRotationIT {
 
         server.publish(NEW);
 
-        eventually(() -> assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.UNKNOWN_KEY));
+        eventually().untilAsserted(() -> assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.UNKNOWN_KEY));
         assertThat(verify(NEW_TOKEN)).isEqualTo(TokenResult.VALID);
     }
 
@@ -92,7 +92,7 @@ class KeyRotationIT {
         assertFailure(200, " ".repeat(KeyDownload.MAX_BYTES + 1), "the response is larger than 256 KiB");
 
         server.publish(OLD);
-        eventually(() -> assertThat(identities.keyErrors()).isEmpty());
+        eventually().untilAsserted(() -> assertThat(identities.keyErrors()).isEmpty());
     }
 
     @Test
@@ -100,7 +100,7 @@ class KeyRotationIT {
         server.hang();
         identities = new Identities(() -> document, new SimpleMeterRegistry(), Clock.systemUTC());
         identities.update();
-        eventually(() -> assertThat(server.requests()).isEqualTo(1));
+        eventually().untilAsserted(() -> assertThat(server.requests()).isEqualTo(1));
 
         assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.KEYS_UNAVAILABLE);
         assertThat(identities.keyErrors())
@@ -134,13 +134,14 @@ class KeyRotationIT {
             String url = "'jwksUrl': '" + secure.url() + "'";
             document = document(url);
             start(NEVER, SOON);
-            eventually(() -> assertThat(identities.keyErrors().get(ISSUER)).contains("set caBundle"));
+            eventually().untilAsserted(() -> assertThat(identities.keyErrors().get(ISSUER))
+                    .contains("set caBundle"));
 
             document = document(url + ", 'caBundle': '-----BEGIN CERTIFICATE-----\\n"
                     + Base64.getEncoder()
                             .encodeToString(store.getCertificate("mykey").getEncoded())
                     + "\\n-----END CERTIFICATE-----\\n'");
-            eventually(() -> assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.VALID));
+            eventually().untilAsserted(() -> assertThat(verify(OLD_TOKEN)).isEqualTo(TokenResult.VALID));
         }
     }
 
@@ -166,14 +167,14 @@ class KeyRotationIT {
 
     private void assertFailure(int status, String body, String error) {
         server.respond(status, body);
-        eventually(() -> assertThat(identities.keyErrors()).isEqualTo(Map.of(ISSUER, error)));
+        eventually().untilAsserted(() -> assertThat(identities.keyErrors()).isEqualTo(Map.of(ISSUER, error)));
         assertThat(verify(OLD.sign(payload("'sub': 'bob'")))).isEqualTo(TokenResult.VALID);
     }
 
     private void start(Duration period, Duration minimum) {
         identities = new Identities(
                 () -> document, new SimpleMeterRegistry(), Clock.systemUTC(), new Intervals(period, minimum));
-        identities.prepare(document, PATIENCE);
+        identities.prepare(document, Duration.ofMinutes(1));
         identities.update();
     }
 
@@ -196,9 +197,5 @@ class KeyRotationIT {
 
     private TokenResult verify(String token) {
         return lookup(token).verify("limit").result();
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        await().pollInterval(SOON).atMost(PATIENCE).untilAsserted(assertion);
     }
 }

@@ -1,8 +1,8 @@
 package io.redtier.runtime.lock;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Redtier;
@@ -49,7 +49,7 @@ class ScheduledRunsIT {
                     .isTrue();
             proxy.loseEvery(1);
             CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(() -> runs(redtier, HOURLY));
-            await().atMost(Duration.ofMinutes(1)).until(() -> proxy.lost() >= 3 || ran.isDone());
+            eventually().until(() -> proxy.lost() >= 3 || ran.isDone());
             proxy.loseEvery(Integer.MAX_VALUE);
 
             assertThat(ran.join()).isTrue();

@@ -1,8 +1,8 @@
 package io.redtier.runtime.method;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.LockNotAcquiredException;
@@ -71,7 +71,7 @@ class SetKeysIT {
     }
 
     private static Redtier instance() {
-        Duration minute = Duration.ofMinutes(1);
+        Duration hour = Duration.ofHours(1);
         Redtier redtier = Instances.patient()
                 .document(PolicyDocument.of(
                                 Documents.WORKLOAD,
@@ -80,8 +80,8 @@ class SetKeysIT {
                                         Documents.standalone(REDIS.server().address())),
                                 Map.of(),
                                 Map.of(
-                                        "now", Documents.lock(minute, Duration.ZERO, true),
-                                        "patient", Documents.lock(minute, minute, true)),
+                                        "now", Documents.lock(hour, Duration.ZERO, true),
+                                        "patient", Documents.lock(hour, hour, true)),
                                 Documents.limits(
                                         "{'api': {'algorithm': 'FixedWindow', 'rate': {'limit': 1, 'window': '24h'}}}"))
                         .withGeneration(1))
@@ -114,7 +114,7 @@ class SetKeysIT {
         calls.whileLocked(NOW, ONE, CompletionStage.class, () -> work);
         assertExcluded(OTHER);
         work.complete(null);
-        await().until(() -> held().isEmpty());
+        eventually().until(this::held, Set::isEmpty);
     }
 
     @Test
@@ -126,7 +126,7 @@ class SetKeysIT {
             assertThat(held()).isEqualTo(both);
             assertThat(handle.isHeld()).isTrue();
         }
-        await().until(() -> held().isEmpty());
+        eventually().until(this::held, Set::isEmpty);
     }
 
     @Test
@@ -134,7 +134,7 @@ class SetKeysIT {
         LockHandle old = here.lock("now").acquire(OF_1_3_0);
         try (old) {
             assertExcluded(ONE);
-            await().until(() -> !redis.exists(SORTED));
+            eventually().until(() -> !redis.exists(SORTED));
         }
     }
 
@@ -143,9 +143,9 @@ class SetKeysIT {
         LockHandle old = here.lock("patient").acquire(OF_1_3_0);
         try (old) {
             CompletableFuture<LockHandle> waiting = others.acquire(PATIENT, ONE).toCompletableFuture();
-            await().until(() -> held().size() == 2);
+            eventually().until(() -> held().size(), size -> size == 2);
             waiting.cancel(false);
-            await().until(() -> held().size() == 1);
+            eventually().until(() -> held().size(), size -> size == 1);
         }
     }
 

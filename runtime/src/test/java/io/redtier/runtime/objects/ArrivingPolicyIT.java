@@ -1,7 +1,7 @@
 package io.redtier.runtime.objects;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -12,7 +12,6 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -97,11 +96,12 @@ class ArrivingPolicyIT {
         change.accept(late);
         assertThat(keepsValuesOnArrival(TAGGED)).isFalse();
 
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> meters.get("redtier.cache.invalidations.pending")
+        eventually()
+                .until(
+                        () -> meters.get("redtier.cache.invalidations.pending")
                                 .gauge()
-                                .value()
-                        == 0);
+                                .value(),
+                        actual -> actual == 0);
         change.accept(late);
         offer(EMPTY);
         assertThat(keepsValuesOnArrival(TAGGED)).isTrue();

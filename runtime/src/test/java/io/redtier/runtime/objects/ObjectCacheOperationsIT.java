@@ -1,8 +1,8 @@
 package io.redtier.runtime.objects;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Redtier;
@@ -130,7 +130,7 @@ class ObjectCacheOperationsIT {
     void callersOfANearCacheDoNotShareMutableValues() {
         try (Instance app = start(NEAR)) {
             ObjectCache cache = app.cache(Object.class);
-            await().until(() -> {
+            eventually().until(() -> {
                 ((List<String>) cache.get("list", () -> new ArrayList<>(List.of("a")))).add("changed by a caller");
                 return app.calls("near_hit") > 0;
             });
@@ -202,7 +202,7 @@ class ObjectCacheOperationsIT {
         try (Instance app =
                 start("\"ttl\": \"2s\", \"strategy\": \"RefreshAhead\", \"refreshAhead\": {\"threshold\": \"1s\"}")) {
             List<Thread> threads = new ArrayList<>();
-            await().pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> {
+            eventually().pollInSameThread().until(() -> {
                 app.cache(Object.class).get("hot", () -> new Box<>(threads.add(Thread.currentThread())));
                 return app.calls("refresh") > 0;
             });

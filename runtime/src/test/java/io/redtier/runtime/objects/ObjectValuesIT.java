@@ -1,7 +1,7 @@
 package io.redtier.runtime.objects;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -20,7 +20,6 @@ import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
@@ -183,9 +182,8 @@ class ObjectValuesIT {
                 Jedis redis = REDIS.server().connect()) {
             reporting.cache(Object.class).get("session", () -> new Box<>(List.of(new Session())));
 
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
-                            .anyMatch(report -> report.contains("Values$Box.content[].admin is transient")));
+            eventually().untilAsserted(() -> assertThat(redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)))
+                    .anyMatch(report -> report.contains("Values$Box.content[].admin is transient")));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.redtier.runtime.objects;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +83,7 @@ class ProtectedReadIT {
 
             CompletableFuture<Read> second = CompletableFuture.supplyAsync(
                     () -> app.cache(String.class).readProtected("key", () -> checks.incrementAndGet() > 0));
-            await().until(() -> waits(app) == 1);
+            eventually().until(() -> waits(app), actual -> actual == 1);
             first.prepareStore("first").run();
 
             assertThat(second.get(20, TimeUnit.SECONDS).hit().value()).isEqualTo("first");

@@ -53,6 +53,7 @@ class AwaitedCredentialsTest {
 
         Files.writeString(binding.resolve("shop.new.provider"), "redtier");
 
+        // After three minutes, the document takes effect without its credentials.
         await().atMost(Duration.ofSeconds(30)).until(() -> store.health().generation() == 3);
     }
 

@@ -3,8 +3,8 @@ package io.redtier.runtime.queue;
 import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.queue;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.QueueEntry;
@@ -123,7 +123,8 @@ class IdleListIT {
             WorkSignals signals = new WorkSignals(notifier, wakeUps::release);
             signals.listen(store, reservation, 0);
             // A confirmed subscription wakes the instance, unless it precedes the wait.
-            await().until(() -> admin.pubsubChannels(store.keys().base() + "*").size() == 3);
+            eventually()
+                    .until(() -> admin.pubsubChannels(store.keys().base() + "*").size(), size -> size == 3);
             wakeUps.tryAcquire(3, 1, TimeUnit.SECONDS);
             signals.listen(store, reservation, 0);
             others.forEach(name -> claim(name, 0));
@@ -134,7 +135,7 @@ class IdleListIT {
 
             others.forEach(store::leaveIdleList);
 
-            await().until(() -> {
+            eventually().until(() -> {
                 signals.listen(store, reservation, 0);
                 return reservation.plan(List.of(), 1, 0) != null;
             });

@@ -1,13 +1,12 @@
 package io.redtier.runtime.queue;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.redis.PubSubNotifier;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +32,7 @@ class StreamWorkersTest {
                         notifier,
                         closed -> {})) {
             workers.start();
-            await("it claims again").atMost(60, TimeUnit.SECONDS).until(() -> claims.get() >= 3);
+            eventually("it claims again").until(claims::get, actual -> actual >= 3);
         }
     }
 }

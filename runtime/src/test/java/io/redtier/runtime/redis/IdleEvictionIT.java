@@ -29,6 +29,7 @@ class IdleEvictionIT {
                 new ConnectionPool(address, DefaultJedisClientConfig.builder().build(), config)) {
             pool.addObjects(8);
 
+            // The pool's default eviction first runs after 30 s.
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(Duration.ofSeconds(25))
                     .until(() -> {

@@ -1,7 +1,7 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.testredis.RedisServers;
 import java.io.ByteArrayOutputStream;
@@ -21,8 +21,6 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.util.Delay;
 
 class IdleSentinelsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     @Test
     @Timeout(180)
     void aSilentSentinelIsNotLoggedButALostOneIs() throws IOException {
@@ -46,7 +44,7 @@ class IdleSentinelsIT {
                     config,
                     Delay.constant(Duration.ofMillis(100)))) {
                 Set<String> subscribers = new HashSet<>();
-                await("the subscription is renewed twice").atMost(PATIENCE).until(() -> {
+                eventually("the subscription is renewed twice").until(() -> {
                     try (Jedis redis = sentinel.connect()) {
                         redis.clientList()
                                 .lines()
@@ -59,8 +57,8 @@ class IdleSentinelsIT {
                 assertThat(connections.getCurrentMaster()).hasToString(primary.address());
 
                 sentinel.kill();
-                await("the loss is logged").atMost(PATIENCE).until(() -> log.toString(StandardCharsets.UTF_8)
-                        .contains(lost));
+                eventually("the loss is logged")
+                        .until(() -> log.toString(StandardCharsets.UTF_8), actual -> actual.contains(lost));
             }
         } finally {
             System.setErr(stderr);

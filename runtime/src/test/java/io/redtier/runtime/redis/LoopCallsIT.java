@@ -1,8 +1,8 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
@@ -72,7 +72,7 @@ class LoopCallsIT {
     void aPausedEventLoopDoesNotTimeOutAReplyThatHasArrived() {
         assertThat(read("absent")).isTrue();
         loop.runTasks();
-        await().pollDelay(TIMEOUT.plusMillis(100)).until(() -> true);
+        eventually().pollDelay(TIMEOUT.plusMillis(100)).until(() -> true);
 
         loop.runTasks();
         runUntil(() -> !outcomes.isEmpty());
@@ -122,13 +122,10 @@ class LoopCallsIT {
     }
 
     private void runUntil(Callable<Boolean> condition) {
-        await().pollInSameThread()
-                .pollInterval(Duration.ofMillis(2))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> {
-                    loop.poll();
-                    loop.runTasks();
-                    return condition.call();
-                });
+        eventually().pollInSameThread().pollInterval(Duration.ofMillis(2)).until(() -> {
+            loop.poll();
+            loop.runTasks();
+            return condition.call();
+        });
     }
 }

@@ -1,8 +1,8 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
@@ -29,8 +29,6 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A reconnect closes the previous connection pool, which interrupts the threads that wait in it. */
 @Timeout(120)
 class ReconnectInterruptsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
 
@@ -50,7 +48,7 @@ class ReconnectInterruptsIT {
         Thread caller = new Thread(interrupted);
         BorrowedConnection only = calls.borrow(Traffic.READ);
         caller.start();
-        await().atMost(PATIENCE).until(() -> caller.getState().name().endsWith("WAITING"));
+        eventually().until(() -> caller.getState().name().endsWith("WAITING"));
 
         pool.close();
         only.close();
@@ -70,7 +68,7 @@ class ReconnectInterruptsIT {
         })) {
             PendingSet set = pending.of("products");
             set.add(Documents.writeBehind(1), Target.keys(List.of("7")), null);
-            await().atMost(PATIENCE).until(() -> !set.isActive());
+            eventually().until(() -> !set.isActive());
 
             assertThat(set.dropped()).isZero();
             assertThat(attempts).hasValue(2);

@@ -1,8 +1,8 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.testing.OneRedis;
 import java.io.FilterInputStream;
@@ -66,7 +66,7 @@ class ReplyStreamIT {
                 public int read(byte[] buffer, int offset, int length) throws IOException {
                     if (pausesInNextRead) {
                         pausesInNextRead = false;
-                        await().until(() -> in.available() > 0);
+                        eventually().until(in::available, actual -> actual > 0);
                         throw new SocketTimeoutException("Read timed out");
                     }
                     return in.read(buffer, offset, length);

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -95,7 +96,7 @@ class SlowLoopCallsIT {
         read(30_000);
 
         // The event loop does not poll, so the first round trip stays in flight.
-        await().pollInSameThread().until(() -> {
+        await().atMost(Duration.ofSeconds(10)).pollInSameThread().until(() -> {
             loop.runTasks();
             return link.transferred() > before + 30_000;
         });
@@ -107,13 +108,10 @@ class SlowLoopCallsIT {
     }
 
     private void runUntil(BooleanSupplier condition) {
-        await().pollInSameThread()
-                .pollInterval(Duration.ofMillis(2))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> {
-                    loop.poll();
-                    loop.runTasks();
-                    return condition.getAsBoolean();
-                });
+        eventually().pollInSameThread().pollInterval(Duration.ofMillis(2)).until(() -> {
+            loop.poll();
+            loop.runTasks();
+            return condition.getAsBoolean();
+        });
     }
 }

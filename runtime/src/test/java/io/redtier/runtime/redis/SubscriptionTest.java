@@ -1,8 +1,7 @@
 package io.redtier.runtime.redis;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class SubscriptionTest {
                 },
                 NOBODY);
         try {
-            await("it is made again").atMost(Duration.ofSeconds(30)).until(() -> attempts.get() > 1);
+            eventually("it is made again").until(attempts::get, actual -> actual > 1);
         } finally {
             subscription.close();
         }

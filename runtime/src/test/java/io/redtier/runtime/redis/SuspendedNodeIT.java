@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -48,8 +49,8 @@ class SuspendedNodeIT {
             redis.configSet("cluster-announce-ip", "127.0.0.1");
         }
         RedisClusters.run(node, "ADDSLOTSRANGE", "0", "16383");
-        await("the node serves its slots").atMost(60, TimeUnit.SECONDS).until(() -> RedisClusters.run(node, "INFO")
-                .contains("cluster_state:ok"));
+        eventually("the node serves its slots")
+                .until(() -> RedisClusters.run(node, "INFO"), actual -> actual.contains("cluster_state:ok"));
     }
 
     @AfterAll
@@ -70,9 +71,8 @@ class SuspendedNodeIT {
         try (UnifiedJedis client = client(Duration.ofMillis(300))) {
             node.suspend();
             try {
-                await("calls to the node are suspended")
+                eventually("calls to the node are suspended")
                         .pollInterval(Duration.ofMillis(1))
-                        .atMost(60, TimeUnit.SECONDS)
                         .until(() -> {
                             assertThatThrownBy(() -> client.get("7")).isInstanceOf(NodeFailedException.class);
                             return !breaker.isClosed();
@@ -95,9 +95,8 @@ class SuspendedNodeIT {
                 });
         try (UnifiedJedis client = client(PATIENT)) {
             openBreaker();
-            await("a call that fails in the application is one of the probes")
+            eventually("a call that fails in the application is one of the probes")
                     .pollInterval(Duration.ofMillis(20))
-                    .atMost(60, TimeUnit.SECONDS)
                     .until(() -> {
                         try {
                             client.executeCommand(broken);
@@ -132,8 +131,8 @@ class SuspendedNodeIT {
                         () -> CompletableFuture.supplyAsync(() -> client.blpop(60, "list"), threads))
                 .limit(connections)
                 .toList();
-        await("all calls block").atMost(60, TimeUnit.SECONDS).until(() -> redis.info("clients")
-                .contains("blocked_clients:" + connections));
+        eventually("all calls block")
+                .until(() -> redis.info("clients"), actual -> actual.contains("blocked_clients:" + connections));
         calls.forEach(call -> redis.rpush("list", "element"));
         calls.forEach(CompletableFuture::join);
     }

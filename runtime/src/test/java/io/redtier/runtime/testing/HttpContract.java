@@ -1,7 +1,7 @@
 package io.redtier.runtime.testing;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -74,7 +74,7 @@ public final class HttpContract implements AutoCloseable {
         redis.kill();
         assertUnavailable(get(port, "locked"), "unavailable");
         // The first requests after the crash can still be served from memory.
-        await().atMost(Duration.ofSeconds(60)).until(() -> get(port, "cached").statusCode() != 200);
+        eventually().until(() -> get(port, "cached").statusCode(), actual -> actual != 200);
         assertUnavailable(get(port, "cached"), cacheProblem);
     }
 

@@ -1,13 +1,12 @@
 package io.redtier.runtime.testing;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.testredis.RedisServers;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** Instances of the library whose calls do not go without Redis only because the machine is busy. */
 public final class Instances {
@@ -39,8 +38,7 @@ public final class Instances {
 
     /** So that no decision is made without Redis only because a cold JVM is still connecting. */
     public static void awaitConnected(Redtier redtier) {
-        await("Redis is connected to")
-                .atMost(60, TimeUnit.SECONDS)
+        eventually("Redis is connected to")
                 .until(() -> !redtier.health().clusters().containsValue(false));
     }
 

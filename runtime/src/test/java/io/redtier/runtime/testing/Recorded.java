@@ -1,6 +1,6 @@
 package io.redtier.runtime.testing;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.Workload;
@@ -25,7 +25,7 @@ public record Recorded(Jedis redis, Workload workload, String key, RecordingRequ
                 RecordingRequest.keyOfCaches(keyPrefix),
                 new RecordingRequest(false, policy, now, now + duration.toMillis(), 10_000, "a".repeat(32)));
         recorded.send(recorded.request());
-        await("an instance records").atMost(Duration.ofMinutes(1)).until(Recorded::isRecording);
+        eventually("an instance records").until(Recorded::isRecording);
         return recorded;
     }
 

@@ -1,13 +1,12 @@
 package io.redtier.runtime.testing;
 
-import static org.awaitility.Awaitility.await;
+import static io.redtier.testredis.Waits.eventually;
 
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.RedisServers.Server;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
@@ -104,10 +103,9 @@ public record RedisClusters(List<Server> primaries, List<Server> replicas) {
 
     private void awaitOnAll(String info) {
         for (Server node : nodes()) {
-            await("CLUSTER INFO of " + node.address() + " says " + info)
-                    .atMost(60, TimeUnit.SECONDS)
+            eventually("CLUSTER INFO of " + node.address() + " says " + info)
                     .ignoreExceptionsInstanceOf(JedisException.class)
-                    .until(() -> run(node, "INFO").contains(info));
+                    .until(() -> run(node, "INFO"), actual -> actual.contains(info));
         }
     }
 }

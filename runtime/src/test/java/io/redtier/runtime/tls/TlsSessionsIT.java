@@ -9,6 +9,7 @@ import io.redtier.testredis.RestartableRedis;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSession;
@@ -34,7 +35,8 @@ class TlsSessionsIT {
                 }
             }
 
-            await().untilAsserted(() -> {
+            // Later, the JVM also clears the soft references of an unbounded session cache.
+            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
                 System.gc();
                 assertThat(sessions.stream().filter(kept -> kept.get() != null).count())
                         .as("sessions of closed connections")

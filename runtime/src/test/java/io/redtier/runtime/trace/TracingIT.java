@@ -1,10 +1,10 @@
 package io.redtier.runtime.trace;
 
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
+import static io.redtier.testredis.Waits.eventually;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -31,6 +31,7 @@ import io.redtier.runtime.Workers;
 import io.redtier.runtime.testing.FirstFormatQueue;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,6 @@ import redis.clients.jedis.Jedis;
 /** The library with the OpenTelemetry SDK. Every key, subject and ID contains "secret", which no span may show. */
 @Timeout(120)
 class TracingIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String QUEUE = "app:queue:{mail}";
 
     @RegisterExtension
@@ -170,7 +170,7 @@ class TracingIT {
                     .thenApply(lookup -> lookup.value());
         }
 
-        assertThat(loadedIn).succeedsWithin(PATIENCE).isEqualTo(unsampled.getTraceId());
+        assertThat(loadedIn).succeedsWithin(Waits.LIMIT).isEqualTo(unsampled.getTraceId());
         assertThat(spans()).isEmpty();
         try (Jedis redis = REDIS.server().connect()) {
             assertThat(redis.hkeys(QUEUE + ":job:secret")).contains("payload").doesNotContain("trace");
@@ -202,9 +202,9 @@ class TracingIT {
         }
         row.complete("value");
 
-        assertThat(read).succeedsWithin(PATIENCE);
+        assertThat(read).succeedsWithin(Waits.LIMIT);
         String trace = request.getSpanContext().getTraceId();
-        await().atMost(PATIENCE).until(() -> seen.size() >= 2);
+        eventually().until(seen::size, size -> size >= 2);
         assertThat(seen).containsOnly("tagger " + trace, "expiry " + trace);
     }
 
@@ -233,7 +233,7 @@ class TracingIT {
             }
         }
 
-        await().atMost(PATIENCE).until(() -> all.stream().allMatch(CompletableFuture::isDone));
+        eventually().until(() -> all.stream().allMatch(CompletableFuture::isDone));
         assertThat(all).noneMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(wrong).isEmpty();
         assertThat(spans("cache get products"))
@@ -252,7 +252,7 @@ class TracingIT {
                 .containsExactly("java.util.concurrent.CancellationException");
         held.close();
 
-        await().atMost(PATIENCE).until(() -> redtier.lock("order").tryAcquire("secret"), Optional::isPresent);
+        eventually().until(() -> redtier.lock("order").tryAcquire("secret"), Optional::isPresent);
     }
 
     @Test
@@ -269,7 +269,7 @@ class TracingIT {
                 throw new IOException("secret");
             }
         })) {
-            await().atMost(PATIENCE).until(() -> spans("process mail").size() == 2);
+            eventually().until(() -> spans("process mail").size(), size -> size == 2);
         }
 
         SpanData send = spans("send mail").get(0);
@@ -301,7 +301,7 @@ class TracingIT {
             redis.hset(QUEUE + ":job:damaged", "trace", "00-nonsense");
         }
         try (Workers workers = mail.work(job -> {})) {
-            await().atMost(PATIENCE).until(() -> spans("process mail").size() == 2);
+            eventually().until(() -> spans("process mail").size(), size -> size == 2);
         }
 
         assertThat(spans("process mail"))

@@ -78,6 +78,7 @@ class InterruptedWriteIT {
             assertThat(redis.get(BASE + ":owner")).isEqualTo("me");
             closed.countDown();
             thread.interrupt();
+            // Later, the lease would also have expired.
             await("it ends").atMost(Duration.ofSeconds(10)).until(() -> !thread.isAlive());
             assertThat(redis.exists(BASE + ":owner")).isFalse();
             assertThat(redis.exists(BASE + ":failures")).isFalse();

@@ -72,6 +72,7 @@ class OvertakenChangesIT {
             redtier.cache("products", String.class).put("7", "new");
             redtier.writeBehind("products", String.class)
                     .flushWith(batch -> batch.changes().forEach(change -> seen.add(change.value())));
+            // After a minute, the previous location can also be forgotten.
             await().atMost(Duration.ofSeconds(60)).until(() -> seen.contains("new"));
         }
         return seen;

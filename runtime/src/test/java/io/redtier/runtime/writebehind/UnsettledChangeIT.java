@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.runtime.testing.Documents.writeBehind;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Cache;
@@ -20,7 +20,6 @@ import io.redtier.testredis.RedisServers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,9 +43,7 @@ class UnsettledChangeIT {
                         .append("42", "\"new\"".getBytes(StandardCharsets.UTF_8), 10);
                 assertThat(values.get("42", key -> "never").value()).isEqualTo("old");
                 try (Listening flusher = changes.flushWith(batch -> {})) {
-                    await("it is written")
-                            .atMost(60, TimeUnit.SECONDS)
-                            .until(() -> changes.stats().pending() == 0);
+                    eventually("it is written").until(() -> changes.stats().pending(), actual -> actual == 0);
                 }
                 assertThat(values.get("42", key -> "new").value()).isEqualTo("new");
             }
