@@ -4,6 +4,7 @@ import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.WORKLOAD;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,8 +15,8 @@ import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.FormatOne;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.runtime.testing.SlowWire;
 import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.SlowLink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ class LockGuaranteesIT {
     @Test
     void aLockWhoseReplyWasLostIsFreeOnceRedisAnswers() throws IOException {
         RedisServers.Server server = REDIS.servers().primary();
-        PolicyDocument document = document(server.address(), lock(Duration.ofMinutes(1), Duration.ZERO, true));
+        PolicyDocument document = document(server.address(), lock(Duration.ofHours(1), Duration.ZERO, true));
         try (Redtier hasty = Redtier.builder()
                         .commandTimeout(Duration.ofMillis(300))
                         .document(document)
@@ -67,14 +68,11 @@ class LockGuaranteesIT {
             assertThatThrownBy(() -> hasty.lock("payment").tryAcquire("8"))
                     .isInstanceOf(RedisUnavailableException.class);
             server.resume();
-            await("the server has taken the lock for who has gone")
-                    .until(() -> redis.ping().equals("PONG"));
-            await("the same process gets it")
-                    .atMost(20, TimeUnit.SECONDS)
+            eventually("the server has taken the lock for who has gone").until(redis::ping, "PONG"::equals);
+            eventually("the same process gets it")
                     .ignoreExceptionsInstanceOf(RedisUnavailableException.class)
                     .until(() -> hasty.lock("payment").tryAcquire("7").isPresent());
-            await("another process gets one that nobody asks for")
-                    .atMost(20, TimeUnit.SECONDS)
+            eventually("another process gets one that nobody asks for")
                     .until(() -> other.lock("payment").tryAcquire("8").isPresent());
             assertThat(other.lock("payment").tryAcquire("7"))
                     .as("what was taken anew is not given back")
@@ -86,9 +84,9 @@ class LockGuaranteesIT {
     void thousandsOfLocksAreProlongedInTime() throws IOException {
         int locks = 2000;
         AtomicInteger lost = new AtomicInteger();
-        try (SlowWire wire = new SlowWire(REDIS.server(), 4);
+        try (SlowLink link = new SlowLink(REDIS.server().port(), Duration.ofMillis(4));
                 Redtier redtier = Instances.patient()
-                        .document(document(wire.address(), lock(Duration.ofSeconds(3), Duration.ZERO, true)))
+                        .document(document(link.address(), lock(Duration.ofSeconds(3), Duration.ZERO, true)))
                         .build()) {
             Instances.awaitConnected(redtier);
             List<List<LockHandle>> held = Crowd.of(50, caller -> {
@@ -157,8 +155,7 @@ class LockGuaranteesIT {
                 assertThat(payment.explain("7").lastToken()).isEqualTo(tokens.get(tokens.size() - 1));
                 assertThat(older.renewLock(KEY, "older", 60_000)).isTrue();
                 CompletableFuture<LockHandle> waiting = CompletableFuture.supplyAsync(() -> payment.acquire("7"));
-                await("it listens")
-                        .atMost(60, TimeUnit.SECONDS)
+                eventually("it listens")
                         .until(() -> redis.pubsubNumSub("catalog:lock:payment").get("catalog:lock:payment") == 1);
                 assertThat(older.releaseLock(KEY, "older", "catalog:lock:payment"))
                         .isTrue();
@@ -192,7 +189,7 @@ class LockGuaranteesIT {
                     return handle.fencingToken().orElseThrow();
                 }
             });
-            await("all listen").atMost(60, TimeUnit.SECONDS).until(() -> names.stream()
+            eventually("all listen").until(() -> names.stream()
                     .allMatch(name -> redis.pubsubNumSub("catalog:lock:" + name).get("catalog:lock:" + name) == 1));
             assertThat(redis.clientList(ClientType.PUBSUB).lines().filter(line -> line.contains(" sub=3 ")))
                     .as("connections that listen to all three")
@@ -214,8 +211,7 @@ class LockGuaranteesIT {
             redis.configSet("min-replicas-to-write", "1");
             CompletableFuture<Boolean> taken = CompletableFuture.supplyAsync(
                     () -> redtier.lock("payment").tryAcquire("7").isPresent());
-            await("it was refused").atMost(60, TimeUnit.SECONDS).until(() -> redis.info("errorstats")
-                    .contains("NOREPLICAS"));
+            eventually("it was refused").until(() -> redis.info("errorstats"), actual -> actual.contains("NOREPLICAS"));
             redis.configSet("min-replicas-to-write", "0");
             assertThat(taken.get(60, TimeUnit.SECONDS)).isTrue();
         }

@@ -3,11 +3,12 @@ package io.redtier.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.MemoryFaults;
-import io.redtier.runtime.testing.SlowWire;
 import io.redtier.sidecar.MissTraffic.Call;
 import io.redtier.sidecar.MissTraffic.Redis;
 import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.SlowLink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -35,20 +36,20 @@ class CacheMissesIT {
     private static final Origin APP = new Origin();
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
     private static final Map<Redis, List<MissInstance>> INSTANCES = new EnumMap<>(Redis.class);
-    private static SlowWire slowWire;
+    private static SlowLink slowLink;
     private static RedisServers.Server small;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() {
         RedisServers.Server up = SERVERS.primary();
         RedisServers.Server down = SERVERS.primary();
         small = SERVERS.primary();
-        slowWire = new SlowWire(up, 5);
+        slowLink = new SlowLink(up.port(), Duration.ofMillis(5));
         Map.of(
                         Redis.UP,
                         up.address(),
                         Redis.SLOW,
-                        slowWire.address(),
+                        slowLink.address(),
                         Redis.DOWN,
                         down.address(),
                         Redis.FULL,
@@ -63,7 +64,7 @@ class CacheMissesIT {
         INSTANCES.values().forEach(instances -> instances.forEach(MissInstance::close));
         THREADS.shutdownNow();
         APP.close();
-        slowWire.close();
+        slowLink.close();
         SERVERS.close();
     }
 
