@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,9 +15,12 @@ import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.Slow;
 import io.redtier.testredis.SlowLink;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -56,22 +60,32 @@ class ConnectionCountIT {
         servers.close();
     }
 
-    /** A stall of the machine makes the pool grow, so the measurement is repeated. */
+    /** A stall of 50 ms makes the pool grow for some seconds, so the measurement slides until it covers three calm seconds. */
     @ParameterizedTest
     @EnumSource(ClusterEntry.Mode.class)
     void usesSixConnectionsPerNodeAndOpensNoOthers(ClusterEntry.Mode mode) {
         start(mode);
+        Deque<List<String>> history = new ArrayDeque<>();
+        Runnable oneSecond = () -> {
+            history.add(opened());
+            lightLoad(1);
+        };
+        oneSecond.run();
+        oneSecond.run();
 
-        await().atMost(Duration.ofSeconds(120)).untilAsserted(() -> {
-            List<String> opened = opened();
-            lightLoad(3);
-            for (Jedis node : nodes) {
-                assertThat(connections(node))
-                        .filteredOn(client -> client.matches(".* (flags=P|idle=[012]) .*"))
-                        .hasSizeBetween(1, MAX_CONNECTIONS);
-            }
-            assertThat(opened()).isEqualTo(opened);
-        });
+        eventually()
+                .atMost(Waits.LIMIT.multipliedBy(2))
+                .pollInterval(Duration.ofMillis(1))
+                .untilAsserted(() -> {
+                    oneSecond.run();
+                    List<String> opened = history.remove();
+                    for (Jedis node : nodes) {
+                        assertThat(connections(node))
+                                .filteredOn(client -> client.matches(".* (flags=P|idle=[012]) .*"))
+                                .hasSizeBetween(1, MAX_CONNECTIONS);
+                    }
+                    assertThat(opened()).isEqualTo(opened);
+                });
     }
 
     @Test
@@ -159,8 +173,7 @@ class ConnectionCountIT {
         Instances.awaitConnected(redtier);
         redtier.queue("mails", String.class).work(job -> {});
         IntStream.range(0, 20).forEach(i -> request());
-        await("the subscriptions for policies, near caches and jobs")
-                .atMost(Duration.ofSeconds(60))
+        eventually("the subscriptions for policies, near caches and jobs")
                 .until(() -> nodes.stream()
                                 .flatMap(node ->
                                         node.clientList(ClientType.PUBSUB).lines())
@@ -191,7 +204,7 @@ class ConnectionCountIT {
             }
         }
         List<String> addresses = links.stream().map(SlowLink::address).toList();
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(nodes)
+        eventually().untilAsserted(() -> assertThat(nodes)
                 .allSatisfy(node -> assertThat(node.clusterNodes()).contains(addresses)));
         return Documents.cluster(addresses);
     }

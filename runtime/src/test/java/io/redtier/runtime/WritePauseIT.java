@@ -1,5 +1,6 @@
 package io.redtier.runtime;
 
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,7 +42,6 @@ import redis.clients.jedis.params.ClientKillParams;
 /** An instance with a near cache and steady writes, whose calls time out. */
 @Timeout(180)
 class WritePauseIT {
-    private static final ConditionFactory PATIENTLY = await().atMost(Duration.ofSeconds(60));
     private static final int WRITES_PER_TIMEOUT = 25;
 
     private final RedisServers servers = new RedisServers();
@@ -82,8 +81,8 @@ class WritePauseIT {
                         .withGeneration(1))
                 .build();
         near = redtier.cache("near", String.class);
-        PATIENTLY.until(() -> redtier.cache("products", String.class).put("warm", "lamp"));
-        PATIENTLY.until(this::isInMemory);
+        eventually().until(() -> redtier.cache("products", String.class).put("warm", "lamp"));
+        eventually().until(this::isInMemory);
         Future<?> unused = pace.scheduleAtFixedRate(
                 () -> threads.execute(this::write), 0, 1000 / WRITES_PER_TIMEOUT, TimeUnit.MILLISECONDS);
         awaitWrites(stored, 1);
@@ -101,7 +100,7 @@ class WritePauseIT {
 
     private static void awaitWrites(AtomicInteger counter, int timeouts) {
         int end = counter.get() + timeouts * WRITES_PER_TIMEOUT;
-        PATIENTLY.until(() -> counter.get() >= end);
+        eventually().until(counter::get, actual -> actual >= end);
     }
 
     private static <T> List<T> ask(List<Server> nodes, Function<Jedis, T> command) {
@@ -115,7 +114,7 @@ class WritePauseIT {
     }
 
     private static void pause(List<Server> nodes) {
-        ask(nodes, redis -> redis.clientPause(120_000, ClientPauseMode.WRITE));
+        ask(nodes, redis -> redis.clientPause(3_600_000, ClientPauseMode.WRITE));
     }
 
     private static void recordCommands(List<Server> nodes) {
@@ -173,12 +172,15 @@ class WritePauseIT {
         awaitWrites(notStored, 2);
         recordCommands(primary);
 
-        awaitWrites(notStored, 2);
-
-        // Two timeouts overlap three probes, and a slow machine can need comparisons of the servers.
-        assertThat(recorded(primary, "CLIENT"))
-                .as("CLIENT SETNAME of new connections")
-                .isLessThanOrEqualTo(6);
+        // Each PING that takes 20 ms costs a further connection, so the measurement is repeated.
+        eventually().untilAsserted(() -> {
+            ask(primary, Jedis::slowlogReset);
+            awaitWrites(notStored, 2);
+            // Two timeouts overlap three probes, and a slow machine can need comparisons of the servers.
+            assertThat(recorded(primary, "CLIENT"))
+                    .as("CLIENT SETNAME of new connections")
+                    .isLessThanOrEqualTo(6);
+        });
         assertThat(redtier.health().clusters()).containsEntry(Documents.CLUSTER, true);
     }
 
@@ -193,7 +195,7 @@ class WritePauseIT {
 
             service.redirect(next.port());
 
-            PATIENTLY.until(() -> near.get("42", key -> "chair").value().equals("chair"));
+            eventually().until(() -> near.get("42", key -> "chair").value(), "chair"::equals);
             awaitWrites(stored, 1);
         }
     }
@@ -235,9 +237,15 @@ class WritePauseIT {
         Server primary = servers.primary();
         try (SlowLink firewall = new SlowLink(primary.port(), Duration.ZERO)) {
             start(Documents.standalone(firewall.address()));
-            ask(List.of(primary), redis -> redis.clientPause(400, ClientPauseMode.WRITE));
-            awaitWrites(stored, 1);
+            eventually("the pool grows").until(() -> {
+                ask(List.of(primary), redis -> redis.clientPause(400, ClientPauseMode.WRITE));
+                awaitWrites(stored, 1);
+                return serverPorts(primary, ClientType.NORMAL).size() > 2;
+            });
             pace.shutdownNow();
+            // A running write could open a connection that is not cut off.
+            threads.shutdown();
+            eventually().until(threads::isTerminated);
             Set<Integer> pool = serverPorts(primary, ClientType.NORMAL);
             assertThat(pool).hasSizeGreaterThan(2);
 
@@ -261,7 +269,7 @@ class WritePauseIT {
             awaitWrites(notStored, 1);
 
             firewall.redirect(nowhere.getLocalPort());
-            PATIENTLY.until(() -> !redtier.health().clusters().get(Documents.CLUSTER));
+            eventually().until(() -> !redtier.health().clusters().get(Documents.CLUSTER));
             firewall.cutOff(serverPorts(primary, ClientType.NORMAL, ClientType.PUBSUB));
 
             await().atMost(Duration.ofSeconds(30)).until(() -> !isInMemory());
@@ -287,7 +295,7 @@ class WritePauseIT {
 
         primary.get(0).suspend();
         try {
-            PATIENTLY.until(() -> !redtier.health().clusters().get(Documents.CLUSTER));
+            eventually().until(() -> !redtier.health().clusters().get(Documents.CLUSTER));
         } finally {
             primary.get(0).resume();
         }
@@ -303,7 +311,7 @@ class WritePauseIT {
         try (Jedis old = primary.connect();
                 Jedis next = replica.connect();
                 Jedis watcher = sentinel.connect()) {
-            old.clientPause(120_000, ClientPauseMode.WRITE);
+            old.clientPause(3_600_000, ClientPauseMode.WRITE);
             awaitWrites(notStored, 1);
             // The sentinel does not announce this change, and the old primary stays paused.
             next.replicaofNoOne();
@@ -314,7 +322,8 @@ class WritePauseIT {
             old.clientKill(new ClientKillParams().type(ClientType.PUBSUB));
             old.clientUnpause();
         }
-        PATIENTLY.until(this::isInMemory);
+        eventually().until(this::isInMemory);
+        eventually().until(() -> recorded(List.of(replica), "SUBSCRIBE"), count -> count >= 2);
         awaitWrites(stored, 1);
 
         assertThat(recorded(List.of(primary), "SUBSCRIBE")).isZero();
