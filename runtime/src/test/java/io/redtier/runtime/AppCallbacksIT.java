@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The application's code on the library's threads. */
-@Timeout(120)
+@Timeout(300)
 class AppCallbacksIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

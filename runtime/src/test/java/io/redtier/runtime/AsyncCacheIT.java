@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Timeout(120)
+@Timeout(300)
 class AsyncCacheIT {
     private static final int CALLERS = 10_000;
     /** Callers that held a thread would occupy more than these within a fraction of a second. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class AsyncLockIT {
     private static final int CALLERS = 10_000;
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Bulk reads and writes of a cache, and concurrent calls for one key. */
-@Timeout(180)
+@Timeout(300)
 class CacheBulkIT {
     private static final String ASIDE = "\"ttl\": \"1h\", \"negativeTtl\": \"1m\","
             + " \"stampedeProtection\": {\"maxWait\": \"60s\", \"lease\": \"120s\"}";

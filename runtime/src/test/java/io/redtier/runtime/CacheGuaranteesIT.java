@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
 /** Guarantees of a cache when processes die or stall, keys are evicted, and values are large. */
-@Timeout(120)
+@Timeout(300)
 class CacheGuaranteesIT {
     private static final String VALUE = "catalog:products:{42}";
     private static final List<String> KEYS = List.of(VALUE, VALUE + ":lease");

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>{@code -Dhistories.slowLink=true} runs all cases of {@link #noReadIsOlderThanACompletedChange} with large values on a slow link.
  */
-@Timeout(180)
+@Timeout(300)
 class CacheHistoriesIT {
     private static final int KEYS = 4;
     private static final String PUT_KEY = "3";

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class CacheIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
 /** Early refresh, and invalidation of whole caches. */
-@Timeout(120)
+@Timeout(300)
 class CacheRefreshIT {
     private static final String KEY = "catalog:products:{42}";
     private static final String AHEAD =

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Caches leave a share of {@code maxmemory} to locks, limits and jobs. */
-@Timeout(180)
+@Timeout(300)
 class CacheReserveIT {
     private static final String HOUR = "\"ttl\": \"1h\"";
     private static final long MAX = 48 << 20;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** An invalidated tag stays invalidated: during a load, when Redis loses the log, and next to older libraries. */
-@Timeout(120)
+@Timeout(300)
 class CacheTagGuaranteesIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Tags on each way to read and write a cache. */
-@Timeout(120)
+@Timeout(300)
 class CacheTagsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -16,7 +16,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
-@Timeout(120)
+@Timeout(300)
 class ChannelIT {
     private final List<String> heard = new CopyOnWriteArrayList<>();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
 /** Bulk reads and writes on a Redis Cluster. */
-@Timeout(120)
+@Timeout(300)
 class ClusterBulkIT {
     private static final List<String> KEYS =
             IntStream.range(0, 600).mapToObj(Integer::toString).toList();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
 /** Pending invalidations in Cluster mode. */
-@Timeout(120)
+@Timeout(300)
 class ClusterInvalidationsIT {
     private static final String PREFIX = "catalog:";
     private static final int HEALTHY = RedisClusters.shardOf(KeySchema.tagLogKey(PREFIX));

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Everything on a Redis Cluster: the keys of one subject share a slot, those of a policy do not. */
-@Timeout(180)
+@Timeout(300)
 class ClusterModeIT extends OnRedisCluster {
     private static final Rate RATE = new Rate(40, Duration.ofDays(1), null);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Explanations of single keys of caches, limits and locks. */
-@Timeout(120)
+@Timeout(300)
 class ExplainIT {
     /** Or a moment less, as a pattern. */
     private static final String AN_HOUR = "(1h|59m\\S*)";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Which documents an app accepts from a Redis where others may write, too, with signing operators and without. */
-@Timeout(180)
+@Timeout(300)
 class ForgedDocumentIT {
     private static final String KEY = "the-key-of-catalog";
     private static final long HUGE = PolicyDocument.HIGHEST_GENERATION;

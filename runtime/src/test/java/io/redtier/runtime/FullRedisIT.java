@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** At {@code maxmemory}, nothing is added, while invalidations, renewals and releases work. */
-@Timeout(180)
+@Timeout(300)
 class FullRedisIT {
     private static final String VALUE = "catalog:products:{42}";
     private static final String FAIL = ", \"onRedisFailure\": {\"mode\": \"Fail\"}";

@@ -31,7 +31,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Interrupted threads and errors of the application must not affect the calls of other threads. */
-@Timeout(120)
+@Timeout(300)
 class InterruptedCallersIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

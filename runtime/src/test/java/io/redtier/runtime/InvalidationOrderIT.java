@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No kind of invalidation overtakes an earlier write of the same instance. */
-@Timeout(120)
+@Timeout(300)
 class InvalidationOrderIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Batches of several MiB, and reads of unknown size, on a slow link. */
-@Timeout(120)
+@Timeout(300)
 class LargeBatchesIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

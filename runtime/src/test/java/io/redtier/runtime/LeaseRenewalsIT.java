@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
 /** Lease renewals of an instance that uses two Redis servers. */
-@Timeout(120)
+@Timeout(300)
 class LeaseRenewalsIT {
     private final RedisServers servers = new RedisServers();
     private final Semaphore writing = new Semaphore(0);

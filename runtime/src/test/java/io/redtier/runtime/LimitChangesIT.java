@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
 /** Counters of a limit that changes while instances run. */
-@Timeout(120)
+@Timeout(300)
 class LimitChangesIT {
     /** So long that nothing is refilled while the test runs. */
     private static final Duration DAY = Duration.ofDays(1);

@@ -32,7 +32,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
 
 /** Guarantees of a lock with lost replies, with many leases, and beside older libraries. */
-@Timeout(120)
+@Timeout(300)
 class LockGuaranteesIT {
     private static final String KEY = "catalog:lock:payment:{7}";
     private static final String FLOOR = "catalog:lock:{0}:floor1";

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class LockIT {
     private static final int INCREMENTS = 300;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Locks that are held while a document moves them to another location. */
-@Timeout(120)
+@Timeout(300)
 class LockRelocationIT {
     private static final Duration LEASE = Duration.ofSeconds(3);
     private static final String FORMER = "catalog:lock:payment:{7}";

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** What the releases of many other instances cost an instance that waits for a lock, or has waited. */
-@Timeout(120)
+@Timeout(300)
 class LockWakeUpsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

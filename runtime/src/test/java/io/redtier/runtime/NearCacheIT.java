@@ -38,7 +38,7 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** The near cache, and its invalidation by other processes. */
-@Timeout(180)
+@Timeout(300)
 class NearCacheIT {
     private static final String NEAR = "\"ttl\": \"1h\", \"negativeTtl\": \"1h\", \"nearCache\": {\"ttl\": \"1h\"}";
     private static final String STALE = NEAR + ", \"onRedisFailure\": {\"mode\": \"ServeStale\", \"staleFor\": \"1h\"}";

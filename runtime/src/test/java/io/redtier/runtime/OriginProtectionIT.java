@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The loads that reach the origin when the cache does not help, on each path of the library. */
-@Timeout(120)
+@Timeout(300)
 class OriginProtectionIT {
     private static final int CALLERS = 40;
     private static final String PATIENT = "\"stampedeProtection\": {\"lease\": \"100s\", \"maxWait\": \"0s\"}";

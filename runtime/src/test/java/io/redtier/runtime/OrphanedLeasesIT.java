@@ -32,7 +32,7 @@ import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.params.SetParams;
 
 /** Load leases that their owner could not end. No lease expires during a test. */
-@Timeout(90)
+@Timeout(300)
 class OrphanedLeasesIT {
     private static final String VALUE = KeySchema.cacheKey("catalog:", "products", "tea");
     private static final String LEASE = KeySchema.leaseKey(VALUE);

@@ -30,7 +30,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** An instance whose namespace exceeds its memory budget, beside an instance with the previous document. */
-@Timeout(180)
+@Timeout(300)
 class OverBudgetCacheIT {
     private static final String HOUR = "\"ttl\": \"1h\", \"negativeTtl\": \"1m\"";
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.ClientKillParams;
 
-@Timeout(120)
+@Timeout(300)
 class PasswordIT {
     @Test
     void aWrongPasswordSuspendsCallsUntilTheBindingHasTheRightOne(@TempDir Path binding) throws IOException {

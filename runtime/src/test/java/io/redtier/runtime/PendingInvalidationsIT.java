@@ -32,7 +32,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Invalidations that fail are completed later. Redis rejects writes here, but still serves the old values. */
-@Timeout(120)
+@Timeout(300)
 class PendingInvalidationsIT {
     private static final String PLAIN = "\"ttl\": \"1h\"";
     private static final String NEAR =

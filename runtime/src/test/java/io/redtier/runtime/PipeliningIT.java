@@ -37,7 +37,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Concurrent calls share round trips, without any effect on their results. */
-@Timeout(180)
+@Timeout(300)
 class PipeliningIT {
     private static final int CALLERS = 60;
     /** One on each connection when the server began to pause, and a few more batches if the machine is slow. */

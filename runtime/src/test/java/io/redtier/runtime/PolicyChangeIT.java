@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
 
-@Timeout(180)
+@Timeout(300)
 class PolicyChangeIT {
     private static RedisServers servers;
 

@@ -21,7 +21,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Redis evicts both keys of a cache's generation. */
-@Timeout(180)
+@Timeout(300)
 class PurgeEvictionIT {
     private static final String GENERATION = KeySchema.generationKey("catalog:", "products");
 

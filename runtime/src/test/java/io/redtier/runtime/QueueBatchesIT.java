@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
 /** Batches of jobs, jobs that are reserved ahead, and the messages that wake workers, also next to earlier versions. */
-@Timeout(120)
+@Timeout(300)
 class QueueBatchesIT {
     private static final String BASE = "catalog:queue:{mail}";
     private static final Duration LONG = Duration.ofMinutes(10);

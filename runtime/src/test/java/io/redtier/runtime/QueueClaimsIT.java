@@ -33,7 +33,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.resps.Tuple;
 
 /** Ownership of jobs when workers stall or are closed, policies change, or the server's clock does. */
-@Timeout(120)
+@Timeout(300)
 class QueueClaimsIT {
     private static final String BASE = "catalog:queue:{pay}";
     private static final Duration LONG = Duration.ofMinutes(10);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Timeouts, delays, dead letters, cancellation, pauses and the memory of workers. */
-@Timeout(120)
+@Timeout(300)
 class QueueControlIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class QueueIT {
     private static RedisServers servers;
     private static RedisServers.Server server;

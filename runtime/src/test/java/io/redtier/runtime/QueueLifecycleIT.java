@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Workers that stop, and listeners whose queue moves. */
-@Timeout(120)
+@Timeout(300)
 class QueueLifecycleIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

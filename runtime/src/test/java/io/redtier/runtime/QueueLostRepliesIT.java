@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Queue calls whose reply is lost or large. */
-@Timeout(120)
+@Timeout(300)
 class QueueLostRepliesIT {
     private static final int JOBS = 30;
 

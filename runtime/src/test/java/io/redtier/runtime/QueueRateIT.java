@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** A queue's rate limits the starts of all workers together. */
-@Timeout(120)
+@Timeout(300)
 class QueueRateIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

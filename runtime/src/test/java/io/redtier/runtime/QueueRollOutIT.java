@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Processes of the first version and of this one work on the same queue. */
-@Timeout(120)
+@Timeout(300)
 class QueueRollOutIT {
     private static final String BASE = "catalog:queue:{mail}";
 

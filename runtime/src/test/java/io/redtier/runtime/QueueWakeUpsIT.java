@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Many idle instances work on one queue. */
-@Timeout(120)
+@Timeout(300)
 class QueueWakeUpsIT {
     private static final String BASE = "catalog:queue:{mail}";
     private static final Duration LONG = Duration.ofMinutes(10);

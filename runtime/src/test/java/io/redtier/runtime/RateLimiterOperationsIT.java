@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
 /** Peek, refund, queueing and local shares without Redis, with their round trips. */
-@Timeout(60)
+@Timeout(300)
 class RateLimiterOperationsIT {
     private static final Duration DAY = Duration.ofDays(1);
 

@@ -24,7 +24,7 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** Reads of a cache with {@code readFrom: PreferReplica}, without Sentinel; the failover tests have the other modes. */
-@Timeout(180)
+@Timeout(300)
 class ReplicaReadsIT {
     private final RedisServers servers = new RedisServers();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();

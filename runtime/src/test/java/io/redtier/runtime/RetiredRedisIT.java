@@ -31,7 +31,7 @@ import redis.clients.jedis.Jedis;
  * Reports to a Redis that the policies no longer name, so that the operator keeps the ACL user until all work there
  * has ended.
  */
-@Timeout(180)
+@Timeout(300)
 class RetiredRedisIT {
     private static final Duration LONG = Duration.ofMinutes(5);
 

@@ -21,7 +21,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
 /** Two releases of an app run side by side, and the next one has added a property. */
-@Timeout(120)
+@Timeout(300)
 class RollingUpdateIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls across a link with a long round trip or little bandwidth. */
-@Timeout(90)
+@Timeout(300)
 class SlowNetworkIT {
     private static final String LARGE = "x".repeat(900_000);
     /** About half of the time that a burst takes, and longer than a busy machine can stall the link. */

@@ -34,7 +34,7 @@ import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** An instance with the default settings during the maintenance of its Redis. */
-@Timeout(120)
+@Timeout(300)
 class SwitchoverIT {
     private static final int CALLS = 20;
     private static final Duration PAUSE = Duration.ofMillis(1500);

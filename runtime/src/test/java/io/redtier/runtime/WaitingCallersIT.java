@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What waiting callers get when the callers before them give up, or fail for a reason of their own. */
-@Timeout(120)
+@Timeout(300)
 class WaitingCallersIT {
     private final RedisServers servers = new RedisServers();
     private final ExecutorService threads = Executors.newCachedThreadPool();

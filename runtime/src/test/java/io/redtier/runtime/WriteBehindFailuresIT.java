@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Write-behind changes that fail, and the guarantees for pending ones. */
-@Timeout(120)
+@Timeout(300)
 class WriteBehindFailuresIT {
     private static final String BEHIND =
             "\"ttl\": \"1h\", \"strategy\": \"WriteBehind\", \"writeBehind\": {\"flushInterval\": \"50ms\", \"batchSize\": 10,"

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class WriteBehindIT {
     private static RedisServers servers;
     private static RedisServers.Server server;

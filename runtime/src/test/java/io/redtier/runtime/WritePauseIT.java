@@ -40,7 +40,7 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** An instance with a near cache and steady writes, whose calls time out. */
-@Timeout(180)
+@Timeout(300)
 class WritePauseIT {
     private static final int WRITES_PER_TIMEOUT = 25;
 

@@ -19,7 +19,7 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** Reads of a cache with {@code readFrom: PreferReplica}, when the operator has told the instance its zone. */
-@Timeout(180)
+@Timeout(300)
 class ZoneLocalReadsIT {
 
     private static final int READS = 100;

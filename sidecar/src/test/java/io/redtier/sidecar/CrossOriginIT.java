@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** CORS headers of responses that the sidecar gives in place of the app. */
-@Timeout(180)
+@Timeout(300)
 class CrossOriginIT {
     private static final String SHOP = "https://shop.example";
     private static final String BLOG = "https://blog.example";

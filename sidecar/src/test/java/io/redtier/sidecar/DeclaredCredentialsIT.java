@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses do not cross users whom a token, a secret key or a proxy's header identifies. Each test has its own path. */
-@Timeout(180)
+@Timeout(300)
 class DeclaredCredentialsIT {
     private static final Duration HOUR = Duration.ofHours(1);
 

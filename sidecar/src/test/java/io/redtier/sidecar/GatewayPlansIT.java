@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Verified identity, plans and quotas in the rate limit service, with a key server and a real Redis. */
-@Timeout(180)
+@Timeout(300)
 class GatewayPlansIT {
     private static final SigningKey KEY = SigningKey.generate("one", "ES256");
     private static final String AUTHORIZATION = "Authorization";

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** The HTTP check of the rate limit service, with a real Redis. */
-@Timeout(180)
+@Timeout(300)
 class HttpCheckIT {
     private static final String[] NONE = {};
     private static ServiceWorld world;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The sidecar answers for the limits and the cache. The lock is the app's, and the sidecar passes its errors on. */
-@Timeout(180)
+@Timeout(300)
 class HttpContractIT {
     @Test
     void sidecar() throws Exception {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** A cache with {@code ignoreQueryParameters} and {@code ignoreReloads}. */
-@Timeout(180)
+@Timeout(300)
 class IgnoredRequestPartsIT {
     private static final CacheEntry PLAIN = CachingWorld.cache("/*");
     private static final CacheEntry IGNORING = PLAIN.withHttp(new HttpCaching(

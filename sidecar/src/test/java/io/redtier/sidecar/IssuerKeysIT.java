@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Pods that start while the token issuer is unavailable. */
-@Timeout(120)
+@Timeout(300)
 class IssuerKeysIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

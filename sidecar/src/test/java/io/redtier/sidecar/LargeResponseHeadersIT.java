@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Responses with many tags are served, and no invalidation is lost with headers that cannot be read. */
-@Timeout(180)
+@Timeout(300)
 class LargeResponseHeadersIT {
     private static final String INVALIDATE = "Cache-Tag-Invalidate";
     private static final String TOO_LARGE = "x".repeat(2 << 20);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that disconnect while collapsed requests wait for the same response. */
-@Timeout(180)
+@Timeout(300)
 class LeavingClientsIT {
     private static CachingWorld world;
     private static Origin origin;

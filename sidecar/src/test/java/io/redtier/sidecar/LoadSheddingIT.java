@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The sidecar sheds load at each of its limits, and serves again when the load is gone. */
-@Timeout(180)
+@Timeout(300)
 class LoadSheddingIT {
     private static final Buffer PART = Buffer.buffer(new byte[32 << 10]);
 

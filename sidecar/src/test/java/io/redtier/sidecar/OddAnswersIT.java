@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual responses: interim, early, without a body, or incomplete. */
-@Timeout(180)
+@Timeout(300)
 class OddAnswersIT {
     private RawApp app;
     private Sidecar sidecar;

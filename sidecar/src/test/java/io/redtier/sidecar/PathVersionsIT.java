@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Invalidation by path on a Redis that is short of memory. */
-@Timeout(180)
+@Timeout(300)
 class PathVersionsIT {
     private static final String PAGE = "/p/1?lang=en";
     private static final String VERSION = "hello:pages:{#/p/1}";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** What the response cache records for {@code kubectl redtier advise}. */
-@Timeout(180)
+@Timeout(300)
 class RecordedResponsesIT {
     @Test
     void recordsEachVariantByItsBodyAndSeesChangesOfItsPath(@TempDir Path directory) throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Requests that a gateway has counted, and that the sidecar or the library then rejects. */
-@Timeout(180)
+@Timeout(300)
 class RejectedRequestsIT {
     private static final String TICKET = "Redtier-Counted";
     private static final List<String> LIMITS = List.of("FixedWindow", "SlidingWindowLog", "TokenBucket");

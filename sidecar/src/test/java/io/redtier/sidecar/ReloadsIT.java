@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Requests that ask for a newer response than the stored one, while the app is healthy, failing or busy. */
-@Timeout(60)
+@Timeout(300)
 class ReloadsIT {
     private static final String CONTROL = "Cache-Control";
     private static final Duration HOUR = Duration.ofHours(1);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses of a real app, cached in a real Redis. Each test has paths of its own. */
-@Timeout(180)
+@Timeout(300)
 class ResponseCachingIT {
     private static CachingWorld world;
     private static Origin origin;

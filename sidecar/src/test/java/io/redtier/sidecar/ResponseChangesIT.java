@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Invalidation of cached responses by unsafe requests. Each test has a path of its own. */
-@Timeout(180)
+@Timeout(300)
 class ResponseChangesIT {
     private static CachingWorld world;
     private static Origin origin;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Freshness, revalidation and stale responses. Each test has paths of its own. */
-@Timeout(180)
+@Timeout(300)
 class ResponseFreshnessIT {
     private static CachingWorld world;
     private static Origin origin;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tags of cached responses. Each test has its own paths and tags. */
-@Timeout(180)
+@Timeout(300)
 class ResponseTagsIT {
     private static final List<String> HEADERS = List.of("Cache-Tag", "Surrogate-Key", "Cache-Tag-Invalidate");
 

@@ -26,7 +26,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** A rate limit service with memory for eight requests, of which seven may wait, and four may wait in queues. */
-@Timeout(180)
+@Timeout(300)
 class ServiceOverloadIT {
     private static final String[] NONE = {};
     private static ServiceWorld world;

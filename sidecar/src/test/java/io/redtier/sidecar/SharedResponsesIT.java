@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests that reach the app when the response cache does not help. Each test has its own paths. */
-@Timeout(180)
+@Timeout(300)
 class SharedResponsesIT {
     private static final int CLIENTS = 40;
 

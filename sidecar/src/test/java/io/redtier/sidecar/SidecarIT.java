@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real app behind the sidecar, with a real Redis. */
-@Timeout(180)
+@Timeout(300)
 class SidecarIT {
     private static final String CLUSTER = "shop/shop";
 

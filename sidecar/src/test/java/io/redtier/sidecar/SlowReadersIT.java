@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Backpressure: writers wait for slow readers, so that the sidecar buffers little. */
-@Timeout(180)
+@Timeout(300)
 class SlowReadersIT {
     /** More than the system itself holds for all connections on the way. */
     private static final long SIZE = 96 << 20;

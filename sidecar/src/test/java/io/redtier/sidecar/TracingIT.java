@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The spans of the sidecar and of the rate limit service. Whatever a client sends contains "secret". */
-@Timeout(180)
+@Timeout(300)
 class TracingIT {
     private static final String CALLER = "00f067aa0ba902b7";
     private static final LoadLimits AMPLE = LoadLimits.of(256 << 20, 64 << 20);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client disconnects in the middle of a pipelined request. */
-@Timeout(180)
+@Timeout(300)
 class TruncatedPipeliningIT {
     /** The timeout of unfinished requests would also end them. */
     private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(30);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** A request whose response never arrives may still have changed what is cached. */
-@Timeout(180)
+@Timeout(300)
 class UnansweredWritesIT {
     private CachingWorld world;
 

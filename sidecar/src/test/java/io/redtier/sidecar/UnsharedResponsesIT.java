@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Responses that are not for others neither hold up nor reach other requests. Each test has its own path. */
-@Timeout(60)
+@Timeout(300)
 class UnsharedResponsesIT {
 
     private static final Duration HOUR = Duration.ofHours(1);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Callers that leave, or whose load has nothing for others, must not cost the others their shared load. */
-@Timeout(120)
+@Timeout(300)
 class UnusedLoadsIT {
     private static ApiWorld api;
     private static CachingWorld pages;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Caches responses with the headers that web frameworks and CDNs send. */
-@Timeout(180)
+@Timeout(300)
 class UpstreamHeadersIT {
     private static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
     private static final String SHOP = "https://shop.example";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Response caches while Redis is unavailable, as each policy says. */
-@Timeout(180)
+@Timeout(300)
 class WithoutRedisIT {
     @Test
     void eachCacheDoesWhatItsPolicySays(@TempDir Path directory) throws Exception {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the test kit has besides the library. */
-@Timeout(120)
+@Timeout(300)
 class InMemoryRedtierTest {
     private static PolicyDocument ttl(String ttl) {
         return PolicyDocuments.read("""

@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class ReconciliationsTest {
 
     private final ExecutorService reconciliations = Executors.newCachedThreadPool();

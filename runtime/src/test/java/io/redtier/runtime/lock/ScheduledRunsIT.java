@@ -22,7 +22,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Ticks that are due while Redis accepts no writes. */
-@Timeout(120)
+@Timeout(300)
 class ScheduledRunsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

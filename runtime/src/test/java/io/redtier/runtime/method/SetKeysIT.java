@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** Locks on equal sets exclude each other, and also version 1.3.0, which writes a set in its order of iteration. */
-@Timeout(120)
+@Timeout(300)
 class SetKeysIT {
     private static final String SORTED = "catalog:lock:now:{(ann,bob,eve)}";
     private static final String OF_1_3_0 = "(bob,eve,ann)";

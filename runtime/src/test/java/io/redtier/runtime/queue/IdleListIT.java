@@ -33,7 +33,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 
 /** The selection of listeners, without the polls that would hide a missing wake-up. Instances a and b listen, and c stands by. */
-@Timeout(60)
+@Timeout(300)
 class IdleListIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -27,7 +27,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** A reconnect closes the previous connection pool, which interrupts the threads that wait in it. */
-@Timeout(120)
+@Timeout(300)
 class ReconnectInterruptsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

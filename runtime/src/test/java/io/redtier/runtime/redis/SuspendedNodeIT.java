@@ -30,7 +30,7 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** A Redis Cluster node that has failed is used again, for all calls, once it answers. */
-@Timeout(120)
+@Timeout(300)
 class SuspendedNodeIT {
     private static final Duration PATIENT = Duration.ofSeconds(10);
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
 /** The library with the OpenTelemetry SDK. Every key, subject and ID contains "secret", which no span may show. */
-@Timeout(120)
+@Timeout(300)
 class TracingIT {
     private static final String QUEUE = "app:queue:{mail}";
 

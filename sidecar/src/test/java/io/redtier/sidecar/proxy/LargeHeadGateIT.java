@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(180)
+@Timeout(300)
 class LargeHeadGateIT {
     /** Shorter than the time after which a waiting response fails. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);

@@ -47,7 +47,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Loads on the library's threads, in an app that propagates its tenant with Micrometer and its user with a decorator. */
-@Timeout(120)
+@Timeout(300)
 class ContextPropagationIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -28,7 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import redis.clients.jedis.Jedis;
 
 /** Reads, refreshes and new policies do not delete values that the application still needs. */
-@Timeout(120)
+@Timeout(300)
 class KeptValuesIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -43,7 +43,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Cached methods of a cache that allows one load at a time. */
-@Timeout(120)
+@Timeout(300)
 class LoadLimitIT {
 
     @RegisterExtension

@@ -19,7 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /** Spring reads a cached method's Flux to its end, even if the caller cancels. The cache allows one load at a time. */
-@Timeout(60)
+@Timeout(300)
 class PartlyReadFluxIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

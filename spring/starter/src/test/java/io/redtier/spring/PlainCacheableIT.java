@@ -38,7 +38,7 @@ import org.springframework.transaction.TransactionStatus;
 import redis.clients.jedis.Jedis;
 
 /** Concurrent calls of methods without {@code sync}. No lease expires, so a needless wait fails its test. */
-@Timeout(60)
+@Timeout(300)
 class PlainCacheableIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

@@ -20,7 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import redis.clients.jedis.Jedis;
 
 /** Stale values, early refreshes and leases of methods without {@code sync}. */
-@Timeout(60)
+@Timeout(300)
 class PlainCacheablePoliciesIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

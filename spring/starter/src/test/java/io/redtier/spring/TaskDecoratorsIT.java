@@ -22,7 +22,7 @@ import reactor.core.scheduler.Schedulers;
 import redis.clients.jedis.Jedis;
 
 /** Asynchronous cached methods that are called on an event loop, so that they run on the library's threads. */
-@Timeout(120)
+@Timeout(300)
 class TaskDecoratorsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

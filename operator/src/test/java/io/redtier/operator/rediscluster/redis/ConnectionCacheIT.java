@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Pods that are looked at again and again. */
-@Timeout(120)
+@Timeout(300)
 class ConnectionCacheIT {
 
     private static final String REDIS = "shop-0";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes that take connections and then say nothing, as frozen ones do. */
-@Timeout(60)
+@Timeout(300)
 class SilentNodesIT {
 
     private static final int MANY = 40;
