@@ -6,6 +6,7 @@ import static io.redtier.testredis.Waits.eventually;
 import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -272,7 +273,8 @@ class QueueClaimsIT {
                 return redtier.generation() == 2;
             });
             redtier.queue("pay", String.class).add(NewJob.of("x").withId("third"));
-            eventually("all are done").until(done::size, size -> size == 3);
+            // After a minute, the previous location can also be forgotten.
+            await("all are done").atMost(Duration.ofSeconds(30)).until(done::size, size -> size == 3);
             assertThat(redis.exists("goods:queue:{pay}:job:third")).isTrue();
         }
     }
@@ -299,7 +301,10 @@ class QueueClaimsIT {
                 return redtier.generation() == 2;
             });
             pay.add(NewJob.of("x").withId("new"));
-            eventually("both are done").until(() -> done, actual -> actual.containsAll(List.of("left", "new")));
+            // After a minute, the previous location can also be forgotten.
+            await("both are done")
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> done, actual -> actual.containsAll(List.of("left", "new")));
         }
     }
 

@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -15,12 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -149,7 +152,7 @@ class WriteBehindFailuresIT {
             try (Listening flusher = redtier.writeBehind("products", String.class)
                     .flushWith(batch ->
                             batch.changes().forEach(change -> written.add(change.key() + " " + change.value())))) {
-                eventually().until(() -> written.contains("42 old place") && written.contains("43 new place"));
+                soon().until(() -> written.contains("42 old place") && written.contains("43 new place"));
             }
             assertThat(written.subList(written.indexOf("43 new place"), written.size()))
                     .doesNotContain("43 old place");
@@ -167,7 +170,7 @@ class WriteBehindFailuresIT {
             products.put("46", "new place");
             try (Listening flusher =
                     redtier.writeBehind("products", String.class).flushWith(this::write)) {
-                eventually().until(origin::size, size -> size == 2);
+                soon().until(origin::size, size -> size == 2);
             }
             assertThat(origin).containsEntry("45", "old place").containsEntry("46", "new place");
         }
@@ -190,7 +193,7 @@ class WriteBehindFailuresIT {
                         }
                         batch.changes().forEach(change -> written.add(change.value()));
                     })) {
-                eventually().until(() -> written, actual -> actual.contains("new place"));
+                soon().until(() -> written, actual -> actual.contains("new place"));
                 eventually().until(() -> redis.keys("*behind:*:changes").stream()
                         .allMatch(changes -> redis.xlen(changes) == 0));
             }
@@ -210,7 +213,7 @@ class WriteBehindFailuresIT {
             assertThat(origin).containsEntry("43", "direct");
             try (Listening flusher =
                     redtier.writeBehind("products", String.class).flushWith(this::write)) {
-                eventually().until(() -> origin.get("42"), "direct"::equals);
+                soon().until(() -> origin.get("42"), "direct"::equals);
                 eventually()
                         .until(() -> redtier.writeBehind("products", String.class)
                                         .stats()
@@ -234,5 +237,10 @@ class WriteBehindFailuresIT {
                 .replaceFirst("\"revision\" *: *\"[^\"]*\" *,?", "");
         Files.writeString(policies.resolve("policies.json"), text.isEmpty() ? json : json.replace(text, by));
         eventually().until(redtier::generation, actual -> actual == 2);
+    }
+
+    /** After a minute, the previous location can also be forgotten. */
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(40));
     }
 }

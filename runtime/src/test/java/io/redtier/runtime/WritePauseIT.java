@@ -172,15 +172,12 @@ class WritePauseIT {
         awaitWrites(notStored, 2);
         recordCommands(primary);
 
-        // Each PING that takes 20 ms costs a further connection, so the measurement is repeated.
-        eventually().untilAsserted(() -> {
-            ask(primary, Jedis::slowlogReset);
-            awaitWrites(notStored, 2);
-            // Two timeouts overlap three probes, and a slow machine can need comparisons of the servers.
-            assertThat(recorded(primary, "CLIENT"))
-                    .as("CLIENT SETNAME of new connections")
-                    .isLessThanOrEqualTo(6);
-        });
+        awaitWrites(notStored, 2);
+
+        // Two timeouts overlap three probes, and a slow machine can need comparisons of the servers.
+        assertThat(recorded(primary, "CLIENT"))
+                .as("CLIENT SETNAME of new connections")
+                .isLessThanOrEqualTo(6);
         assertThat(redtier.health().clusters()).containsEntry(Documents.CLUSTER, true);
     }
 

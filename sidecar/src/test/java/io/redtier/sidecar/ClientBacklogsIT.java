@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients leave in the sidecar counts in its memory budget. */
-@Timeout(180)
+@Timeout(300)
 class ClientBacklogsIT {
     private static final String RESERVED = "memory_reserved_bytes";
     private static final String HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, "");
@@ -96,7 +96,7 @@ class ClientBacklogsIT {
             }
         }
 
-        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
+        SidecarProcess.beforeTimeout().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.redtier.runtime.CacheSteps;
@@ -158,7 +159,9 @@ class DeclaredCredentialsIT {
         assertThat(before).startsWith("answer");
 
         assertThat(older.put("#/c/old", new PathVersion("older"), HOUR)).isTrue();
-        eventually().until(() -> !world.get("/c/old").body().equals(before));
+        // The promise is one second.
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !world.get("/c/old").body().equals(before));
 
         world.send("POST", "/c/old");
         assertThat(older.findLatest("#/c/old").value())

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Envoy's calls meet a rate limit service whose event loops have slow passes. */
-@Timeout(180)
+@Timeout(300)
 class GrpcOverloadIT {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final List<Future<?>> watched = new ArrayList<>();

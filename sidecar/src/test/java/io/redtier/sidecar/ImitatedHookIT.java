@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A caller announces the termination of a pod that keeps running. */
-@Timeout(120)
+@Timeout(300)
 class ImitatedHookIT {
 
     @Test

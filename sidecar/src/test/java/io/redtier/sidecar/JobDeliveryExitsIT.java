@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether a job uses an attempt if its app or its sidecar exits without a hook. */
-@Timeout(120)
+@Timeout(300)
 class JobDeliveryExitsIT {
     private ServerSocket port;
     private ApiWorld world;

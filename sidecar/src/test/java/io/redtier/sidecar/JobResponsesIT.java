@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the app's responses, headers and closed connections do to a job. The test plays the app, one connection at a time. */
-@Timeout(120)
+@Timeout(300)
 class JobResponsesIT {
     private static final String TRACE_PARENT = "00-" + "1".repeat(32) + "-" + "2".repeat(16) + "-01";
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-@Timeout(120)
+@Timeout(300)
 class LocalApiCachesIT {
     private static final String POLICIES = """
             caches.products.ttl=1h

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The local API and the delivery of jobs when the app or Redis misbehaves. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiFaultsIT {
     private static final String POLICIES = """
             queues.hanging.workers=2

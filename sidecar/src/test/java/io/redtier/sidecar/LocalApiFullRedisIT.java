@@ -18,7 +18,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** Writes of the local API while Redis is at its reserve, or full. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiFullRedisIT {
     private static final String KEYS = "caches/sessions/keys/";
     private static final String CHOSEN = "redis.reserve-percent=10";

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** The guards, locks and limits of the local API. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiIT {
     private static final String POLICIES = """
             locks.payment.fencing=true

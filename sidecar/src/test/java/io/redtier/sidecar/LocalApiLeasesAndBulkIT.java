@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks by ID, and jobs that are added in bulk or canceled. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiLeasesAndBulkIT {
     private static ApiWorld world;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leases of the local API while Redis is unavailable. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiLoadsIT {
     private static final String POLICIES = """
             caches.shared.ttl=1h

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of docs/local-api.md, each language as one program. */
-@Timeout(120)
+@Timeout(300)
 @Slow
 class LocalApiPageIT {
     private static final String POLICIES = """

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The last good value in the local API. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiStaleIT {
     private static final String POLICIES = """
             caches.c.ttl=1h

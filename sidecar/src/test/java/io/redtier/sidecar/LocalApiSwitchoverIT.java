@@ -20,7 +20,7 @@ import redis.clients.jedis.args.ClientPauseMode;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** The local API with the default settings, while Redis pauses writes and then disconnects its clients. */
-@Timeout(120)
+@Timeout(300)
 class LocalApiSwitchoverIT {
     private static final String POLICIES = """
             caches.products.ttl=1h

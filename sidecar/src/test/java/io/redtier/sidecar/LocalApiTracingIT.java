@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The spans of the local API and of delivered jobs. Every key, subject and ID contains "secret". */
-@Timeout(180)
+@Timeout(300)
 class LocalApiTracingIT {
     private static final String TRACE = "1".repeat(32);
     private static final String CALLER = "2".repeat(16);

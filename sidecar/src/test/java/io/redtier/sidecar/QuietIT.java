@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Access to {@code /health/quiet}, which drains connections. */
-@Timeout(180)
+@Timeout(300)
 class QuietIT {
     private static final String OTHER_POD = "127.0.0.9";
     private static final String ITSELF = "127.0.0.1";

@@ -2,7 +2,6 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.CachingWorld.cache;
 import static io.redtier.sidecar.CachingWorld.status;
-import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -101,7 +100,9 @@ class ResponseTagsIT {
             origin.answer(path, "Cache-Tag", utf8);
             String before = world.hit(path).body();
             world.invalidateTag("Küche");
-            eventually().until(() -> !world.get(path).body().equals(before));
+            // The promise is one second.
+            await().atMost(Duration.ofSeconds(10))
+                    .until(() -> !world.get(path).body().equals(before));
         }
     }
 

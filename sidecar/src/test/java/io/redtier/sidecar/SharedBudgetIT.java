@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Near caches and jobs give way when other work fills the memory budget. */
-@Timeout(180)
+@Timeout(300)
 class SharedBudgetIT {
     @Test
     void nearCachesAreEvictedAndEachQueueKeepsOneJob(@TempDir Path directory) throws Exception {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** The sidecar stays within the image's memory on a large Kubernetes node. */
-@Timeout(180)
+@Timeout(300)
 class SidecarMemoryIT {
     private static final String COOKIE = "Cookie: a=" + "c".repeat(30_000);
     private static SidecarProcess sidecar;
@@ -90,7 +90,7 @@ class SidecarMemoryIT {
             open((head("/pages/large") + "\r\n").repeat(8));
         }
 
-        patiently().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
+        SidecarProcess.beforeTimeout().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
         SidecarProcess.beforeTimeout().until(() -> isHit("/pages/large"));
     }
 

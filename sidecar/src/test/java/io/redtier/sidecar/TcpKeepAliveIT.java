@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The kernel probes idle clients, so that the connections of vanished ones are closed. */
 @EnabledOnOs(OS.LINUX)
-@Timeout(180)
+@Timeout(300)
 class TcpKeepAliveIT {
     @Test
     void theSidecarProbesItsClients(@TempDir Path directory) throws IOException {

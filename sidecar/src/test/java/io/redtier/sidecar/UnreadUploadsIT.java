@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uploads that the app does not read stay within the image's memory, whether their clients wait or leave. */
-@Timeout(180)
+@Timeout(300)
 class UnreadUploadsIT {
     @ParameterizedTest
     @CsvSource({

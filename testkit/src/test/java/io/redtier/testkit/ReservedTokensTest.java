@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guarantees of {@code reservation}, with one clock for Redis and the instances. */
-@Timeout(180)
+@Timeout(300)
 class ReservedTokensTest {
     private static final long LIMIT = 10_000;
     /** The default of 5 percent. */

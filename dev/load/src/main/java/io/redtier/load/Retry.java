@@ -16,6 +16,11 @@ public interface Retry {
      */
     Optional<Duration> pauseAfter(JedisException failure, int attempts, Duration elapsed);
 
+    /** {@return whether a failure replaces the client} */
+    default boolean reconnects() {
+        return true;
+    }
+
     /** Tries a write again after every failure, until {@code limit} has passed. */
     static Retry within(Duration limit, Duration pause) {
         return (failure, attempts, elapsed) -> elapsed.compareTo(limit) > 0 ? Optional.empty() : Optional.of(pause);

@@ -66,7 +66,7 @@ public final class Writer {
     /**
      * Returns a writer with the caller's own client and retries.
      *
-     * @param client opens a new client: at first, after each failure, and to read back
+     * @param client opens a new client: at first, after a failure if {@code retry} says so, and to read back
      */
     public static Writer through(Supplier<UnifiedJedis> client, String prefix, boolean confirm, Retry retry) {
         return new Writer(() -> new ClientSession(client.get()), prefix, confirm, retry);
@@ -93,7 +93,9 @@ public final class Writer {
                 break;
             } catch (JedisException e) {
                 failures.incrementAndGet();
-                closeSession();
+                if (retry.reconnects()) {
+                    closeSession();
+                }
                 Optional<Duration> pause = retry.pauseAfter(e, attempts, Duration.ofNanos(System.nanoTime() - begin));
                 if (pause.isEmpty()) {
                     errors.add(Instant.now() + " " + key + ": " + e);

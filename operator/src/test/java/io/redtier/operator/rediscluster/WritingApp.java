@@ -69,9 +69,20 @@ public final class WritingApp implements AutoCloseable {
 
     /** Returns an app for mode Cluster that has not started. Jedis retries by itself, except after CLUSTERDOWN. */
     public static WritingApp ofShards(ClusterUnderTest shop) {
-        Retry retry = (failure, attempts, elapsed) -> failure instanceof JedisClusterException
-                ? PATIENT.pauseAfter(failure, attempts, elapsed)
-                : Optional.empty();
+        Retry retry = new Retry() {
+            @Override
+            public Optional<Duration> pauseAfter(JedisException failure, int attempts, Duration elapsed) {
+                return failure instanceof JedisClusterException
+                        ? PATIENT.pauseAfter(failure, attempts, elapsed)
+                        : Optional.empty();
+            }
+
+            /** One client must follow the replaced pods. */
+            @Override
+            public boolean reconnects() {
+                return false;
+            }
+        };
         return new WritingApp(shop, () -> shardsClient(shop), false, retry);
     }
 
