@@ -21,7 +21,9 @@ public enum ServerLine {
     VALKEY_9_1("valkey-9.1", "valkey/valkey:9.1");
 
     private static final Path FETCHED = Path.of(
-                    Optional.ofNullable(System.getenv("REDTIER_STATE")).orElse("../.redtier"), "tools", "servers")
+                    Optional.ofNullable(System.getenv("REDTIER_STATE")).orElseGet(ServerLine::defaultState),
+                    "tools",
+                    "servers")
             .toAbsolutePath()
             .normalize();
 
@@ -91,6 +93,11 @@ public enum ServerLine {
     public String path() {
         String path = System.getenv("PATH");
         return this == REDIS_7_0 ? path : programs() + File.pathSeparator + path;
+    }
+
+    /** Tests run in their module's directory, which is one or two levels below the root. */
+    private static String defaultState() {
+        return Files.exists(Path.of("../mvnw")) ? "../.redtier" : "../../.redtier";
     }
 
     private Path programs() {
