@@ -71,9 +71,10 @@ class ProbeCredentialsIT {
         assertThat(pods.probe(NODE, "live", "redis", impatient))
                 .as(pods.log(NODE))
                 .isZero();
-        assertThat(pods.probe(NODE, "ready", "redis", impatient))
+        // On a busy machine, the reload can time out. The kubelet then probes again.
+        eventually().untilAsserted(() -> assertThat(pods.probe(NODE, "ready", "redis", impatient))
                 .as(pods.log(NODE))
-                .isZero();
+                .isZero());
 
         pods.kill(NODE);
         assertThat(pods.probe(NODE, "live", "redis", impatient)).isNotZero();
