@@ -67,7 +67,7 @@ public final class WritingApp implements AutoCloseable {
                 .start(Duration.ofMillis(1));
     }
 
-    /** Returns an app for mode Cluster that has not started. Jedis retries by itself, except after CLUSTERDOWN. */
+    /** Returns an app for mode Cluster that has not started. Jedis retries internally, except after CLUSTERDOWN. */
     public static WritingApp ofShards(ClusterUnderTest shop) {
         Retry retry = new Retry() {
             @Override
@@ -178,7 +178,7 @@ public final class WritingApp implements AutoCloseable {
         assertThat(writer.errors()).as("errors after retries").isEmpty();
     }
 
-    /** Reads back once, so a new connection must work at once. */
+    /** Reads back once, so a new connection must work immediately. */
     void assertNothingLost() {
         close();
         assertThat(acknowledged()).as("acknowledged writes").isPositive();
