@@ -72,14 +72,23 @@ select_latest_view() {
   [ -n "$latest" ] && split_view "$latest"
 }
 
-# Whether a later primary than this one has failed. Remembers the epoch in which this node is the primary. Just after a promotion,
-# the sentinels may still name the predecessor. If none answered then, whichever other node they name counts as a successor.
-has_failed_successor() {
+# Sets $successor to running or failed if the sentinels name a later primary than this one. Remembers the epoch in which this node is
+# the primary. Just after a promotion, the sentinels may still name the predecessor. If none answered then, whichever other node they
+# name counts as a successor.
+find_successor() {
   [ -n "$own_epoch" ] || [ $((now - promoted_at)) -lt "$limit" ] || own_epoch=0
   observe_sentinels
-  select_latest_view || return 1
+  select_latest_view || return 0
   if [ "$view_primary" = "$POD_IP" ] || [ -z "$own_epoch" ]; then own_epoch=$view_epoch; fi
-  [ "$view_epoch" -gt "$own_epoch" ] && { [ "$view_silence" -ge 2 ] || [ "$view_role" != master ]; }
+  [ "$view_epoch" -gt "$own_epoch" ] || return 0
+  if [ "$view_silence" -ge 2 ] || [ "$view_role" != master ]; then successor=failed; else successor=running; fi
+}
+
+# Whether the sentinels name another primary than this replica's. A replica that hung together with its primary still follows it.
+# Sentinels that name this replica have not heard of its demotion yet.
+follows_former_primary() {
+  observe_sentinels
+  select_latest_view && [ "$view_primary" != "$host" ] && [ "$view_primary" != "$POD_IP" ]
 }
 
 # bar REASON [COMMAND]: repeats the commands for as long as Redis answers without having executed them.
@@ -120,7 +129,10 @@ check_replica() {
   elif [ "$barred" = no ] && is_current; then
     current_at=$now
   else
+    # The sentinels are asked last, because one that is silent would delay the comparison of the offsets.
+    was_current_at=$current_at
     compare_with_primary
+    if [ "$current_at" != "$was_current_at" ] && follows_former_primary; then current_at=$was_current_at; fi
   fi
   if [ "$connected" = no ] && [ -n "$current_at" ] && has_lost_primary; then excused_at=$now; fi
   if is_current || [ "$excused_at" = "$now" ]; then
@@ -131,9 +143,11 @@ check_replica() {
 }
 
 check_primary() {
-  start=running
-  [ "$connected" = no ] || current_at=$now
-  if [ -n "$own_epoch" ] && is_current || ! has_failed_successor; then
+  start=running successor=none
+  # A replica that hung together with this node has missed a failover too, so its connection proves nothing after a gap.
+  { [ -n "$own_epoch" ] && is_current; } || find_successor
+  [ "$connected $successor" != "yes none" ] || current_at=$now
+  if [ "$successor" != failed ]; then
     allow_promotion
   else
     bar "it was replaced as the primary, and its successor has failed" "REPLICAOF 127.0.0.1 1"

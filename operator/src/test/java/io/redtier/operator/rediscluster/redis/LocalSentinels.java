@@ -76,6 +76,10 @@ final class LocalSentinels implements AutoCloseable {
         return TopologyHealth.shortcomings(view, spec, plan.primary()).isEmpty();
     }
 
+    Plan plan() {
+        return Planner.plan(observe(), spec);
+    }
+
     void execute(Step step) {
         executor.execute(step, credentials);
     }

@@ -29,7 +29,11 @@ class StaleDataIT {
     private LocalSentinels shop;
 
     private void start(RedisCluster cluster, String downAfter) throws IOException {
-        cluster.getSpec().setReplicas(1);
+        start(cluster, downAfter, 1);
+    }
+
+    private void start(RedisCluster cluster, String downAfter, int replicas) throws IOException {
+        cluster.getSpec().setReplicas(replicas);
         cluster.getSpec().getSentinel().setDownAfter(downAfter);
         cluster.getSpec().getSentinel().setFailoverTimeout("2s");
         cluster.setStatus(new RedisClusterStatus());
@@ -38,7 +42,7 @@ class StaleDataIT {
         assertThat(shop.untilHealthy()).isEqualTo("shop-0");
         try (Jedis primary = shop.open("shop-0")) {
             primary.set("replicated", "42");
-            assertThat(primary.waitReplicas(1, 30_000)).isOne();
+            assertThat(primary.waitReplicas(replicas, 30_000)).isEqualTo(replicas);
         }
         awaitPriority("shop-1", "100");
     }
@@ -122,6 +126,29 @@ class StaleDataIT {
         shop.pods.signal("shop-0", "CONT");
 
         assertNoPromotion(1);
+    }
+
+    @Test
+    @Slow
+    void aFormerPrimaryAndAReplicaThatHungTogetherAreNotPromotedWhenTheSuccessorCrashes() throws IOException {
+        start(Specs.persistent(), "3s", 2);
+        shop.pods.signal("shop-0", "STOP");
+        shop.pods.signal("shop-2", "STOP");
+        eventually().until(() -> count("+switch-master"), seen -> seen == 3);
+        write("shop-1");
+        eventually()
+                .during(Duration.ofSeconds(4))
+                .until(() -> shop.pods.log("shop-2"), seen -> seen.contains("must not promote"));
+
+        shop.pods.kill("shop-1");
+        shop.pods.signal("shop-0", "CONT");
+        shop.pods.signal("shop-2", "CONT");
+
+        assertNoPromotion(1);
+        eventually().until(() -> shop.pods.log("shop-0"), seen -> seen.contains("its successor has failed"));
+        shop.pods.restartContainer("shop-1");
+        // The operator has not seen the failover, so it asks which copy to keep.
+        eventually().until(() -> shop.plan().toString(), seen -> seen.contains("make shop-1 (101 keys) the primary"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.scripts;
 import io.redtier.operator.rediscluster.scripts.Sentinels.View;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The model of stale-data-rules.sh, which explains the state. It records each check in {@link Decisions}. Mutable. */
@@ -151,7 +152,11 @@ public final class StaleDataModel {
         if (node.connected() && !barred && isRecent(currentAt)) {
             currentAt = seen.now();
         } else if (node.connected()) {
+            Long wasCurrentAt = currentAt;
             compareWithPrimary(node);
+            if (!Objects.equals(currentAt, wasCurrentAt) && followsFormerPrimary()) {
+                currentAt = wasCurrentAt;
+            }
         } else if (priority.equals("0") && !barred) {
             barred = true;
             currentAt = null;
@@ -193,34 +198,42 @@ public final class StaleDataModel {
 
     private void checkPrimary(Node node) {
         start = "running";
-        if (node.connected()) {
+        Optional<View> successor = ownEpoch != null && isRecent(currentAt) ? Optional.empty() : findSuccessor();
+        if (node.connected() && successor.isEmpty()) {
             currentAt = seen.now();
         }
-        if ((ownEpoch == null || !isRecent(currentAt)) && hasFailedSuccessor()) {
+        if (successor.filter(view -> view.isSilent() || view.isDemoted()).isPresent()) {
             bar(Action.BAR_AND_PARK);
         } else {
             allowPromotion();
         }
     }
 
-    private boolean hasFailedSuccessor() {
+    private Optional<View> findSuccessor() {
         if (ownEpoch == null && !isRecent(promotedAt)) {
             ownEpoch = 0L;
         }
-        Optional<View> latest = call("sentinels", seen.sentinels()).informed().stream()
+        Optional<View> latest = latestView();
+        if (latest.isPresent() && (ownEpoch == null || latest.get().primary().equals(self))) {
+            ownEpoch = latest.get().epoch();
+        }
+        return latest.filter(view -> view.epoch() > ownEpoch);
+    }
+
+    private boolean followsFormerPrimary() {
+        return latestView()
+                .map(View::primary)
+                .filter(named -> !named.equals(host) && !named.equals(self))
+                .isPresent();
+    }
+
+    private Optional<View> latestView() {
+        return call("sentinels", seen.sentinels()).informed().stream()
                 .filter(view -> !view.isFailingOver())
                 .max(Comparator.comparingLong(View::epoch)
                         .thenComparing(View::primary)
                         .thenComparingLong(view -> view.silentMillis() / 1000)
                         .thenComparing(View::isDemoted));
-        if (latest.isEmpty()) {
-            return false;
-        }
-        View view = latest.get();
-        if (ownEpoch == null || view.primary().equals(self)) {
-            ownEpoch = view.epoch();
-        }
-        return view.epoch() > ownEpoch && (view.isSilent() || view.isDemoted());
     }
 
     private void bar(Action how) {

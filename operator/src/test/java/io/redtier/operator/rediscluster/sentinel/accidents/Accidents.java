@@ -103,6 +103,11 @@ final class Accidents {
         heal();
     }
 
+    void runWithHangingPair() {
+        new HangingPairAccident(tier, operator, random, this::tick).apply(this::form);
+        heal();
+    }
+
     /** Runs {@link PlannedChanges} without faults. Standalone mode has no second copy, so it is left out. */
     void runPlannedChanges(boolean restartsIgnoreBudgets) {
         if (!tier.sentinels.isEmpty()) {

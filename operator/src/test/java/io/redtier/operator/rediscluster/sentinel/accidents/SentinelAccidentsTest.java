@@ -67,6 +67,11 @@ class SentinelAccidentsTest {
     }
 
     @Test
+    void aPrimaryThatHungWithAReplicaUndoesNoFailover() {
+        runSeeds(Accidents::runWithHangingPair);
+    }
+
+    @Test
     void drainsAndPlannedChangesLoseNoWriteAndFinish() {
         runSeeds(accidents -> accidents.runPlannedChanges(false));
     }
