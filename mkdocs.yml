@@ -111,6 +111,11 @@ extra:
     changelog.md: CHANGELOG.md
     contributing.md: CONTRIBUTING.md
     security-policy.md: SECURITY.md
+    architecture.md: dev/architecture.md
+    design-decisions.md: dev/design-decisions.md
+    stored-formats.md: dev/stored-formats.md
+    embedded-cluster.md: dev/embedded-cluster.md
+    real-cluster.md: dev/real-cluster.md
     dev.md: dev/README.md
     devcluster.md: dev/devcluster/README.md
     kubernetes-tests.md: dev/kubernetes/README.md

@@ -15,7 +15,7 @@ if call('PEXPIRETIME', key) ~= tonumber(ARGV[1]) or call('OBJECT', 'IDLETIME', k
   return {0, calls}
 end
 
--- The first byte alone could also be that of a bitmap. See "Caches" in docs/stored-formats.md.
+-- The first byte alone could also be that of a bitmap. See "Caches" in dev/stored-formats.md.
 local function has_stamp(head)
   local version = head:byte(1)
   if #head < 22 or (version ~= 1 and version ~= 2) then

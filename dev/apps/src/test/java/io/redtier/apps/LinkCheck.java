@@ -19,14 +19,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds broken relative links in Markdown files, and broken references to the pages under docs in all other files.
+ * Finds broken relative links in Markdown files, and broken references to the pages in docs and dev in all other files.
  * Links to other sites are not followed.
  */
 final class LinkCheck {
 
     private static final Set<String> GENERATED = Set.of(".git", ".redtier", ".idea", "target", "node_modules");
     private static final Pattern EXTERNAL = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:|//");
-    private static final Pattern REFERENCE = Pattern.compile("\\bdocs/[\\w-]+\\.md(#[\\w-]+)?");
+    private static final Pattern REFERENCE = Pattern.compile("\\b(?:docs|dev)/[\\w-]+\\.md(#[\\w-]+)?");
 
     private final Path root;
     private final Map<Path, MarkdownPage> pages = new TreeMap<>();
@@ -58,7 +58,7 @@ final class LinkCheck {
         String text = new String(Files.readAllBytes(file), UTF_8);
         if (file.toString().endsWith(".md")) {
             pages.put(file, MarkdownPage.parse(text));
-        } else if (text.contains("docs/")) {
+        } else if (text.contains(".md")) {
             references.put(
                     file,
                     REFERENCE.matcher(text).results().map(MatchResult::group).toList());

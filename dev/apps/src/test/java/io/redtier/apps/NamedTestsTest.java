@@ -29,9 +29,9 @@ class NamedTestsTest {
     private static final Pattern ANNOTATIONS = Pattern.compile("(?ms)^    @.*?^    (void|\\w+<DynamicTest>) ");
 
     @ParameterizedTest
-    @ValueSource(strings = {"guarantees.md", "stored-formats.md"})
+    @ValueSource(strings = {"docs/guarantees.md", "dev/stored-formats.md"})
     void everyNamedTestExists(String page) throws IOException {
-        Set<String> named = groups(TEST_NAME, ROOT.resolve("docs").resolve(page));
+        Set<String> named = groups(TEST_NAME, ROOT.resolve(page));
         assertThat(named).isNotEmpty();
 
         testSources().forEach(source -> named.remove(className(source)));

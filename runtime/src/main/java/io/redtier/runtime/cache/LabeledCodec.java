@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Stores labeled entries in format 2 of cached values (docs/stored-formats.md). JSON is stored as in format 1 and followed by its
+ * Stores labeled entries in format 2 of cached values (dev/stored-formats.md). JSON is stored as in format 1 and followed by its
  * label in whitespace, which JSON parsers skip. All other entries follow a stamp of version 2, which readers of format 1
  * reject. Stateless.
  */

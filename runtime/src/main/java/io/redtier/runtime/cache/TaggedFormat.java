@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Adds tags to the entries of any codec, as format 3 of cached values (docs/stored-formats.md). The stamp has a negative generation,
+ * Adds tags to the entries of any codec, as format 3 of cached values (dev/stored-formats.md). The stamp has a negative generation,
  * so readers that do not know tags treat the entry as outdated. The tags follow the String, or the stamp's field in a Hash.
  * Pure functions.
  */

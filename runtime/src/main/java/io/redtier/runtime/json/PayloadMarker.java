@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 
-/** Whitespace after a payload that selects the mapper which reads it. Other readers skip it (docs/stored-formats.md). */
+/** Whitespace after a payload that selects the mapper which reads it. Other readers skip it (dev/stored-formats.md). */
 enum PayloadMarker {
     /** The application's mapper has written the payload. */
     APPLICATION(" \t \t"),

@@ -1,7 +1,7 @@
 package io.redtier.runtime.queue;
 
 /**
- * The names of a queue's keys and channels; docs/stored-formats.md describes their content.
+ * The names of a queue's keys and channels; dev/stored-formats.md describes their content.
  *
  * @param base start of all, with the hash tag; also the channel that wakes workers
  */

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Builds the scripts that start a recording, and reads the hash that instances upload to (docs/stored-formats.md). Pure. */
+/** Builds the scripts that start a recording, and reads the hash that instances upload to (dev/stored-formats.md). Pure. */
 final class RecordingHash {
     private static final String UNKNOWN = "unknown";
     private static final Pattern INSTANCE = Pattern.compile("[0-9a-f-]{36}");

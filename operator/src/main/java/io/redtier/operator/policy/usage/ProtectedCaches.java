@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The record of the caches that hold, or recently held, the only copy of their values. Immutable.
  *
- * @param fields the content of the hash {@link #KEY}, which docs/stored-formats.md describes
+ * @param fields the content of the hash {@link #KEY}, which dev/stored-formats.md describes
  */
 record ProtectedCaches(Map<String, String> fields) {
 

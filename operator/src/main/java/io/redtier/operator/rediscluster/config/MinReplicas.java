@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * The directives {@code min-replicas-to-write} and {@code min-replicas-max-lag} of a Redis node, and the four write
- * fences that they carry. docs/stored-formats.md describes the encoding. Immutable.
+ * fences that they carry. dev/stored-formats.md describes the encoding. Immutable.
  *
  * @param maxLag in seconds; with 0, Redis ignores {@code toWrite}
  */
