@@ -62,7 +62,7 @@ nav:
       - Sample app: sample-app.md
       - Rate limits:
           - rate-limits.md
-          - api-limits.md
+          - plans-and-quotas.md
           - gateways.md
   - Reference:
       - guarantees.md

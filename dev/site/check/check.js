@@ -14,7 +14,7 @@ const DEVICES = {
 const SEARCHES = {
   failover: "resilience.html",
   Valkey: "versions.html",
-  JWT: "api-limits.html",
+  JWT: "plans-and-quotas.html",
   restore: "backup.html",
   IPv6: "networking.html",
 };
