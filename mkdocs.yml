@@ -23,7 +23,6 @@ nav:
       - resilience.md
       - maintenance.md
       - memory-usage.md
-      - full-redis.md
       - resources.md
       - Backup and migration:
           - backup.md
@@ -53,7 +52,6 @@ nav:
       - framework-caches.md
       - sidecar.md
       - response-caching.md
-      - sidecar-capacity.md
       - local-api.md
       - advice.md
       - traffic-peak.md
@@ -74,12 +72,9 @@ nav:
           - api-cachepolicy.md
           - api-ratelimitpolicy.md
       - Mechanisms and rare cases:
-          - install-reference.md
           - upgrade-reference.md
           - resilience-reference.md
-          - storage-reference.md
           - caches-reference.md
-          - locks-and-queues-reference.md
           - sidecar-reference.md
       - runtime.md
       - Javadoc: javadoc/index.html

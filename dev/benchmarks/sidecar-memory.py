@@ -109,7 +109,7 @@ def add_job(size):
     return call("POST /v1/queues/mails/jobs", f"Redtier-Api: 1\r\nContent-Length: {size + 2}\r\n", API, b'"' + b"j" * size + b'"')
 
 
-# The numbers of clients are at least twice the limits in docs/sidecar-capacity.md.
+# The numbers of clients are at least twice the limits in docs/sidecar-reference.md#capacity.
 KINDS = {
     "websockets": (8000, lambda rng: hold("GET /live/0", UPGRADE + BROWSER)),
     "cookies": (2600, lambda rng: hold(rng.choice(["GET /hold", "GET /download/0"]), f"Cookie: a={'c' * rng.randrange(4000, 30000)}\r\n")),
