@@ -72,7 +72,6 @@ nav:
           - api-cachepolicy.md
           - api-ratelimitpolicy.md
       - Mechanisms and rare cases:
-          - upgrade-reference.md
           - resilience-reference.md
           - caches-reference.md
           - sidecar-reference.md
@@ -83,7 +82,7 @@ nav:
       - tracing.md
       - performance.md
       - versions.md
-      - Versions 0.x: upgrade-0x.md
+      - upgrade-notes.md
       - changelog.md
   - Contribute:
       - contributing.md

@@ -23,7 +23,7 @@ const REDIRECTS = {
   "quotas.html": "resources.html",
   "quotas.html#rbac": "resources.html#rbac",
   "quotas.html#memory-headroom": "memory-usage.html#memory-limit",
-  "upgrade.html#from-030": "upgrade-0x.html#from-030",
+  "upgrade.html#from-030": "upgrade-notes.html#from-030",
   "resilience.html#results": "test-results.html#results",
 };
 const SAMPLE_PAGES = ["index.html", "api-rediscluster.html", "performance.html", "javadoc/index.html"];
