@@ -29,7 +29,7 @@ class NamedTestsTest {
     private static final Pattern ANNOTATIONS = Pattern.compile("(?ms)^    @.*?^    (void|\\w+<DynamicTest>) ");
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/guarantees.md", "dev/stored-formats.md"})
+    @ValueSource(strings = {"dev/guarantee-tests.md", "dev/stored-formats.md"})
     void everyNamedTestExists(String page) throws IOException {
         Set<String> named = groups(TEST_NAME, ROOT.resolve(page));
         assertThat(named).isNotEmpty();
@@ -41,7 +41,7 @@ class NamedTestsTest {
 
     @Test
     void everyGuaranteeNamesATestOfTheDefaultRun() throws IOException {
-        List<String> promises = Files.readAllLines(ROOT.resolve("docs/guarantees.md")).stream()
+        List<String> promises = Files.readAllLines(ROOT.resolve("dev/guarantee-tests.md")).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Promise |"))
                 .toList();
         List<Path> sources = testSources();
