@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The page in a browser. Without Chromium (Debian package {@code chromium}, or a path in {@code CHROMIUM}) it is skipped.
- * {@code -Dpage.screenshot} renews the picture in the documentation.
+ * With {@code -Dchaos.tier=full -Dpage.screenshot}, it updates {@code page.png}.
  */
 @QuarkusTest
 @WithTestResource(ShopBackends.class)

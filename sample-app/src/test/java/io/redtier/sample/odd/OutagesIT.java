@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** README.md tells of each endpoint whether it goes on without Redis, and without PostgreSQL; and so it is. */
+/** Checks the table of README.md that says whether each endpoint works without Redis, and without PostgreSQL. */
 @QuarkusTest
 @WithTestResource(
         value = ShopBackends.class,
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 class OutagesIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[A-Z]+ /.*`) \\| (.+?) \\| (.+?) \\|$");
-    private static final String GOES_ON = "goes on";
+    private static final String WORKS = "works";
     private static final String FRIEND = "customer-1";
 
     /** After it nobody is logged in any more. */
@@ -140,7 +140,7 @@ class OutagesIT {
             proxy.thaw();
         }
         assertThat(answers).as("nobody waits for a minute").allSatisfy((endpoint, answer) -> assertThat(answer)
-                .isIn(GOES_ON, "503"));
+                .isIn(WORKS, "503"));
         assertThat(answers).containsEntry("GET /api/v1/leaderboard", "503").containsEntry("GET /api/v1/feed", "503");
     }
 
@@ -168,7 +168,7 @@ class OutagesIT {
         List<String> found = ConcurrentCalls.of(endpoints, endpoint -> {
             Request request = request(endpoint, user, order);
             // Where it is to go on, that a server is busy for a moment is another matter.
-            return GOES_ON.equals(stated.get(endpoint.toString()))
+            return WORKS.equals(stated.get(endpoint.toString()))
                     ? eventually("an answer other than 503 to " + request)
                             .pollDelay(Duration.ZERO)
                             .until(() -> send(request), answer -> !answer.equals("503"))
@@ -231,7 +231,7 @@ class OutagesIT {
                 isFile ? "id;price\n7;4,50\n" : endpoint.body().isMissingNode() ? null : body.toString());
     }
 
-    /** {@code goes on}, {@code 503} as it ought to be, or what else came back. */
+    /** {@code works}, {@code 503} as it ought to be, or what else came back. */
     private String send(Request request) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(shop.resolve(request.path()))
                 .timeout(Duration.ofSeconds(60))
@@ -257,7 +257,7 @@ class OutagesIT {
                 return "503";
             }
             return ANSWERED.contains(answer.statusCode())
-                    ? GOES_ON
+                    ? WORKS
                     : answer.statusCode() + " " + new String(body.readNBytes(300), StandardCharsets.UTF_8);
         }
     }
