@@ -24,7 +24,7 @@ check_signatures() {
   did "sha256sum --check" as_user sha256sum --check --strict SHA256SUMS
   expect "files without a checksum" "$(comm -23 <(ls "$RELEASE/files") <(cut -c 67- SHA256SUMS | sort) | xargs)" "SHA256SUMS SHA256SUMS.sigstore.json"
   # The test's signatures are not in the transparency log.
-  did "the commands of docs/install.md#reference" as_user bash -ec "$(sed -n '/^## Verify a release/,/^## /p' "$ROOT/docs/install.md#reference" \
+  did "the commands of docs/install.md" as_user bash -ec "$(sed -n '/^## Verify a release/,/^## /p' "$ROOT/docs/install.md" \
     | sed -nE -e "s|<registry>|$REGISTRY|; s|<version>|$VERSION|" -e 's/^cosign .*/& --insecure-ignore-tlog/p' -e '/^sha256sum /p')"
   expect_like "their result" "$(grep -x "redtier.yaml: OK" <<<"$OUT")" OK
   echo >>SHA256SUMS

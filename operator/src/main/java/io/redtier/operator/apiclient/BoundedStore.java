@@ -20,6 +20,10 @@ import java.util.stream.Stream;
  */
 public final class BoundedStore<T extends HasMetadata> implements ItemStore<T> {
 
+    /**
+     * What each store reserves for the objects of a namespace, so that one namespace cannot exhaust the heap. Further
+     * objects are kept only while memory is free, and are otherwise read on demand.
+     */
     static final long NAMESPACE_BYTES = 1 << 20;
 
     static final long PAGE_OBJECTS = 100;

@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Placeholder<T extends HasMetadata> implements Supplier<T> {
 
+    /** Of a larger object that nothing refers to, only the stand-in is kept, to spare the heap. */
     static final long LARGE_BYTES = 512 << 10;
 
     /** Users cannot set this field, because the API server stores no unknown fields in metadata. */

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 /** Abandons a list that is too large to buffer: a page, or the unpaged lists in progress for one namespace. Thread-safe. */
 final class ResponseLimits implements Interceptor {
 
+    /** The largest page of a list, because the client buffers a whole page in the heap. */
     static final long PAGE_BYTES = 3 << 20;
 
     private static final Pattern NAMESPACED_LIST = Pattern.compile(".*/v\\d\\w*/namespaces/([^/]+)/([^/]+)");

@@ -19,6 +19,10 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /**
  * Shares the reconciliation threads of all controllers between namespaces, by the rules of {@link FairQueue}. An object that
  * has to wait returns its thread to the SDK, and is woken when a thread is reserved for it. Thread-safe.
+ *
+ * <p>Of the 32 threads, one namespace gets at most 16. Every kind except RedisCluster leaves a quarter of that share
+ * to the namespace's other kinds, so that unresponsive ExternalRedis servers do not block its repairs. Sampling and
+ * cleanup have separate threads in {@link SharedExecutor}s, with the same limit of one half.
  */
 @Singleton
 public class NamespaceShares {
