@@ -1,10 +1,10 @@
 # shellcheck shell=sh
-# sh run.sh TOOLS FILE TEXT: saves an example of docs/clients.md in an empty directory, and runs it with the libraries in TOOLS.
+# sh run.sh TOOLS FILE: copies an example of docs/clients.md to an empty directory, and runs it with the libraries in TOOLS.
 set -eu
 tools=$1 file=$2
 directory=$(mktemp -d)
+cp "$(dirname "$0")/programs/$file" "$directory"
 cd "$directory"
-printf '%s\n' "$3" >"$file"
 
 case $file in
   tasks.py)

@@ -26,6 +26,8 @@ import org.awaitility.core.ThrowingRunnable;
 /** The Deployment carts, with the policy and the ioredis module of docs/clients.md. */
 record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoCloseable {
 
+    private static final Path MODULE = Path.of("../dev/demo/clients/examples/programs/redis.mjs");
+
     private static final String SERVER = """
             import { readFileSync } from "node:fs";
             import { createServer } from "node:http";
@@ -84,11 +86,11 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
                         .withNamespace(namespace)
                         .withName("carts")
                         .endMetadata()
-                        .withData(Map.of("server.mjs", SERVER, "redis.mjs", printed("js redis.mjs")))
+                        .withData(Map.of("server.mjs", SERVER, "redis.mjs", Files.readString(MODULE)))
                         .build())
                 .create();
         client.resource(DEPLOYMENT).inNamespace(namespace).create();
-        CachePolicy policy = Serialization.unmarshal(printed("yaml"), CachePolicy.class);
+        CachePolicy policy = Serialization.unmarshal(printedPolicy(), CachePolicy.class);
         policy.getMetadata().setNamespace(namespace);
         policy.getSpec().getClusterRef().setKind(kind);
         client.resource(policy).create();
@@ -97,9 +99,9 @@ record IoredisApp(EmbeddedCluster kubernetes, String namespace) implements AutoC
         awaitReply("status", "ready");
     }
 
-    private static String printed(String fence) throws IOException {
+    private static String printedPolicy() throws IOException {
         String section = Files.readString(Path.of("../docs/clients.md")).split("## Credentials for one app\n", 2)[1];
-        return section.split("```" + fence + "\n", 2)[1].split("```", 2)[0];
+        return section.split("```yaml\n", 2)[1].split("```", 2)[0];
     }
 
     /** Runs an action, such as {@code get/ann}, and returns its result or error. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** An app with ioredis uses the credentials of a prefix-only CachePolicy, as docs/clients.md prints them. */
+/** An app with ioredis uses the credentials of a prefix-only CachePolicy, as docs/clients.md describes. */
 @QuarkusTest
 @QuarkusTestResource(EmbeddedClusterResource.class)
 class PrefixOnlyClientsIT {
