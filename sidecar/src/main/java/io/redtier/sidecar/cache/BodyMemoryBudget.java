@@ -94,7 +94,10 @@ public final class BodyMemoryBudget {
         available.addAndGet(-bytes);
     }
 
-    /** Returns whether stalled clients have to give up their bodies. */
+    /**
+     * Returns whether stalled clients have to give up their bodies, so that other hits find room: while more than half
+     * of this share is used, or the sidecar's budget is nearly full.
+     */
     boolean isScarce() {
         return available.get() < total / 2 || memory.free(Priority.BACKLOG) < 0;
     }

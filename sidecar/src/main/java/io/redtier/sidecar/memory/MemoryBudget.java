@@ -57,7 +57,10 @@ public final class MemoryBudget {
         nearCaches = caches;
     }
 
-    /** Returns the most that requests may take after their clients have left. */
+    /**
+     * Returns the most that requests may take after their clients have left. An eighth of the budget leaves the rest to
+     * clients that still wait.
+     */
     public long shareOfAbandonedRequests() {
         return total / 8;
     }

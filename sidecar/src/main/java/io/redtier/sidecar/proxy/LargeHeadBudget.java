@@ -11,7 +11,7 @@ final class LargeHeadBudget {
     /** Headers up to this size need no reservation. */
     static final int FREE_BYTES = 64 * 1024;
 
-    /** Decoding, parsing and storing make several copies of the headers. */
+    /** Large headers share a twelfth of the heap, because decoding, parsing and storing make several copies. */
     private static final int HEAP_SHARE = 12;
     /** A waiting response holds up to twice {@link #FREE_BYTES} in network buffers. */
     private static final int HEAP_PER_WAITING = 300 * 1024;
