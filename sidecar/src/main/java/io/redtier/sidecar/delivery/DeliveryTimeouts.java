@@ -8,6 +8,15 @@ import java.util.function.LongSupplier;
 /**
  * Decides when deliveries to one app time out. The sidecar cannot see when the app starts a job, and an app may run one job at a
  * time. The time that a delivery may spend behind other deliveries therefore does not count. Thread-safe.
+ *
+ * <ul>
+ *   <li>A delivery does not time out while an earlier one, of any queue, is in progress. The earlier one loses that
+ *       effect once the app has served a later delivery alongside it, which shows that it blocks no others.
+ *   <li>The app may start two deliveries in either order if both were waiting, or were sent within a second. The later
+ *       one then also keeps the earlier one from timing out.
+ *   <li>A timeout restarts whenever an earlier delivery ends, and a few times when a later one overtakes it.
+ *   <li>A job that has reported progress is not waiting, so only further progress restarts its timeout.
+ * </ul>
  */
 final class DeliveryTimeouts {
     /** With the default of five workers, each delivery gets its turn. A hung app fails a delivery after five timeouts. */

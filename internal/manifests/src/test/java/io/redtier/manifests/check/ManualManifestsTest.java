@@ -57,6 +57,15 @@ class ManualManifestsTest {
     }
 
     @Test
+    void aPolicyMayUseTheRedisClusterOfALinkedPage() throws IOException {
+        String policy = POLICY.formatted("guide", "queues: {mails: {}}").replace("shop", "jobs");
+
+        assertThat(problems("[RedisCluster `jobs`](../docs/locks-and-queues.md)", policy))
+                .isEmpty();
+        assertThat(problems("[queues](../docs/locks-and-queues.md)", policy)).isNotEmpty();
+    }
+
+    @Test
     void rejectsAQueueOnALinkedRedisWithoutPersistence() throws IOException {
         String policy = POLICY.formatted("guide", "queues: {mails: {}}");
 

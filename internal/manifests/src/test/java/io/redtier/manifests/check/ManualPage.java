@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +31,9 @@ record ManualPage(String name, String markdown) {
 
     private static final Pattern API_VERSION = Pattern.compile("(?m)^\\s*\\{?\"?apiVersion\"?:");
     private static final Pattern YAML_LINK = Pattern.compile("]\\(([^):]+\\.yaml)\\)");
+
+    /** A link to the page that prints a RedisCluster, with a text such as "RedisCluster `jobs`". */
+    private static final Pattern PAGE_LINK = Pattern.compile("\\[RedisCluster `[^`]+`]\\(([^):#]+\\.md)");
 
     static ManualPage read(String name) throws IOException {
         return new ManualPage(name, Files.readString(ROOT.resolve(name)));
@@ -62,6 +66,10 @@ record ManualPage(String name, String markdown) {
             if (manifests(file).stream().anyMatch(ManualPage::isRedis)) {
                 files.add(file);
             }
+        }
+        for (MatchResult link : PAGE_LINK.matcher(markdown).results().toList()) {
+            Path page = Path.of(name).resolveSibling(link.group(1)).normalize();
+            files.add(read(page.toString()).source());
         }
         return files;
     }
