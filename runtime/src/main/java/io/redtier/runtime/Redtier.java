@@ -494,7 +494,7 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * Sets the maximum number of connections per Redis cluster, from 1 to 1000. The default is 16. Subscriptions
+         * Sets the maximum number of connections per Redis node, from 1 to 1000. The default is 16. Subscriptions
          * use additional connections.
          */
         public Builder maxConnections(int connections) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param bindingDirectory where credentials are mounted
  * @param commandTimeout   longest wait for the next bytes of a reply
- * @param maxConnections   connections per cluster, 1 or more
+ * @param maxConnections   connections per Redis node, 1 or more
  * @param sharing          whether calls that come at the same time are sent together
  * @param retryFor         how long {@link RedisConnection.Repeat#PATIENT} calls are retried; null: during the first 5 s of an outage
  * @param bindingEntries gives an entry of the binding by its file name, or null to have the file read

@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param bindingDirectory  Directory in which credentials are mounted; by default REDTIER_BINDING_DIR or /etc/redtier/binding.
  * @param commandTimeout    Timeout for a reply from Redis, 10 ms to 10 s; by default 500 ms.
  * @param retryFor          How long calls for locks, queues and other data are retried while Redis is unavailable, up to 1 min; by default, calls wait through the first 5 s of an outage.
- * @param maxConnections    Connections per Redis cluster, 1 to 1000; by default 16.
+ * @param maxConnections    Maximum number of connections per Redis node, 1 to 1000; by default 16.
  * @param sharedRoundTrips  Whether calls of several threads are sent together while connections are busy; by default true.
  * @param instanceName      Name of this process in the status of policies; by default the name of its pod or host.
  * @param filter            Rate limits of requests.
