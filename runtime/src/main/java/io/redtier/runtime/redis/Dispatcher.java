@@ -45,6 +45,7 @@ final class Dispatcher {
     /** Together they cost about as much as one park and wake-up. */
     private static final int MAX_YIELDS = 5;
 
+    /** Across a network, a call then waits for an eighth of a round trip. Each batch in flight takes a connection. */
     private static final int BATCHES_PER_ROUND_TRIP = 8;
 
     private final Sender sender;

@@ -17,7 +17,9 @@ final class NodeConnections {
     private final ConnectionSettings settings;
     private final long timeoutNanos;
     private final WriteConnections writes;
+    /** Large reads and large writes each get at most three eighths of the connections, so small calls find one. */
     private final Semaphore largeReads;
+
     private final Semaphore largeWrites;
     /** Any read can be large, so reads and large writes together leave an eighth of the connections to small writes. */
     private final Semaphore unreserved;

@@ -16,6 +16,7 @@ public final class PoolGate {
     /** A pool of this size needs no gate. */
     public static final int LOWEST_LIMIT = PoolLimit.LOWEST;
 
+    /** After this wait, or a tenth of the command timeout if that is shorter, a call takes a further connection. */
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** A pause of the process uses up only one step of a wait. */
     private static final int STEPS = 3;
