@@ -149,6 +149,33 @@ class AddRedtierPageIT {
         servesAndLimits(shop);
     }
 
+    /** The recipe of docs/framework-caches.md, which extends the Spring Boot app. */
+    @Test
+    @Slow
+    void getAllSharesItsEntriesWithACacheableMethod() throws Exception {
+        PageApp shop = app("Spring Boot");
+        Page recipe = Page.read(Path.of("..", "..", "docs", "framework-caches.md"));
+        recipe.extend(shop, "Share entries with a bulk read");
+        // With the default timeout, a busy machine can make a call bypass Redis.
+        shop.replace(
+                "src/main/resources/application.properties",
+                "redtier.redis.",
+                "redtier.command-timeout=5s\nredtier.redis.");
+
+        try (PageApp.Running running = shop.start()) {
+            assertThat(running.get("/books/1").body()).contains("volume 1");
+            assertThat(running.get("/books?ids=1,2,3").body()).containsSubsequence("volume 1", "volume 2", "volume 3");
+            assertThat(running.get("/books/2").body()).contains("volume 2");
+
+            // The last query marks the end of the output, which Maven forwards.
+            running.get("/books/9");
+            eventually().until(() -> shop.output().contains("querying [9]"));
+            assertThat(shop.output().lines().filter(line -> line.startsWith("querying ")))
+                    .containsExactly("querying [1]", "querying [2, 3]", "querying [9]");
+            assertThat(recipe.text()).contains("querying [1]\nquerying [2, 3]\n");
+        }
+    }
+
     @Test
     @Slow
     void quarkus() throws Exception {

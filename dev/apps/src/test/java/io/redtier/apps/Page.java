@@ -59,6 +59,11 @@ record Page(String text) {
         paste(parts.get(0) + own, app.folder());
     }
 
+    /** Adds the files of a section to an app. */
+    void extend(PageApp app, String section) throws IOException {
+        paste(section(section), app.folder());
+    }
+
     /** Packages an app as its section says, and returns the app that runs the jar. */
     PageApp packaged(PageApp app, String section) throws Exception {
         MatchResult commands = find(JAR, section(section));
