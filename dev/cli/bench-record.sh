@@ -72,8 +72,30 @@ record_bench() {
     "$ROOT/redtier" bench "$@" --json "$dir/$run.json"
   done
   [ -z "$json" ] || cp "$dir/$runs.json" "$json"
-  publish_results --name "$name" --command "./redtier bench${*:+ $*}" --commit "$commit" --machine "$machine" "$dir"/*.json
+  publish_results --name "$name" --command "$(recorded_command "$@")" --commit "$commit" --machine "$machine" "$dir"/*.json
   rm -rf "$dir"
+}
+
+# Prints the command with the baseline's version in place of its directory, which exists only on this machine.
+recorded_command() {
+  local command='./redtier bench' previous='' option checkout jars version
+  for option in "$@"; do
+    if [ "$previous" = --baseline ]; then
+      checkout=$(realpath "$option")
+      option=''
+      if [[ $checkout == *.jar ]]; then
+        option=${checkout#"${checkout%/*/target/*}"}
+        checkout=${checkout%"$option"}
+      fi
+      jars=("$checkout"/sidecar*/target/lib/redtier-runtime-*.jar)
+      version=baseline
+      [ ! -f "${jars[0]}" ] || version=$(basename "${jars[0]##*/redtier-runtime-}" .jar)
+      option=../redtier-$version$option
+    fi
+    command+=" $option"
+    previous=$option
+  done
+  echo "$command"
 }
 
 # Builds the benchmarks only if the last build lacks the libraries or is older than the sources.

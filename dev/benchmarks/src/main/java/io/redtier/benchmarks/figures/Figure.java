@@ -44,16 +44,9 @@ public record Figure(String name, double value, String unit, Double goal, boolea
                                 .formatted((atLeast ? ">= " : "") + number(goal), unit, met() ? "met" : "NOT MET");
     }
 
-    /** The figures as a table in Markdown. One in bold misses its goal. */
-    public static String table(List<Figure> figures) {
-        StringBuilder table = new StringBuilder("| figure | measured | goal |\n|---|---|---|\n");
-        figures.forEach(
-                figure -> table.append("| %s | %s | %s |\n".formatted(figure.name(), figure.measured(), figure.aim())));
-        return table.toString();
-    }
-
-    private String aim() {
-        return goal == null ? "" : (atLeast ? "at least " : "at most ") + amount(goal);
+    /** Returns the value and the goal as a cell of a Markdown table. A value in bold misses its goal. */
+    public String cell() {
+        return measured() + (goal == null ? "" : " (goal " + (atLeast ? "≥" : "≤") + number(goal) + ")");
     }
 
     private String measured() {

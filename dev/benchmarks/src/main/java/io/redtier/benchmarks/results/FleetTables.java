@@ -4,11 +4,13 @@ import static io.redtier.benchmarks.results.Summaries.header;
 import static io.redtier.benchmarks.results.Summaries.rounded;
 import static io.redtier.benchmarks.results.Summaries.row;
 
-/** The failovers of a busy fleet, as docs/traffic-peak.md shows them. */
+/** The failovers of a fleet, as docs/traffic-peak.md shows them. */
 final class FleetTables {
     static final String FAILOVERS = "fleet/failovers";
+    static final String SWITCHOVER = "fleet/switchover";
+    static final String BENCHMARK = "fleet";
 
-    private static final String BENCHMARK = "fleet";
+    private static final String LARGE = "500 instances: switchover, ";
     private static final int EXACT = 9;
 
     private final Lookup results;
@@ -17,8 +19,21 @@ final class FleetTables {
         this.results = results;
     }
 
-    boolean isRecorded() {
-        return results.has(BENCHMARK, key("crash", "failed locks"));
+    boolean isRecorded(String table) {
+        return results.has(BENCHMARK, table.equals(SWITCHOVER) ? LARGE + "failed calls" : key("crash", "failed locks"));
+    }
+
+    String switchover() {
+        return header("Measurement", "Switchover with 500 instances")
+                + row(
+                        "Time from the promotion until all instances use Redis again",
+                        large("until all instances serve", 2) + " s")
+                + row("CPU time of the new primary until then", large("Redis CPU time", 2) + " s")
+                + row("Calls that failed, or were answered without Redis", large("failed calls", EXACT));
+    }
+
+    private String large(String what, int digits) {
+        return rounded(results.number(BENCHMARK, LARGE + what, "value"), digits);
     }
 
     String failovers() {

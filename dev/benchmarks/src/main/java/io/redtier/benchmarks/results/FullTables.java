@@ -17,16 +17,16 @@ final class FullTables {
 
     private FullTables() {}
 
-    static String of(List<Run> runs) {
-        return runs.stream().map(FullTables::of).collect(Collectors.joining("\n"));
+    static String of(String benchmark, List<Run> runs) {
+        return runs.stream().map(run -> of(benchmark, run)).collect(Collectors.joining("\n"));
     }
 
-    private static String of(Run run) {
+    private static String of(String benchmark, Run run) {
         return "`%s`, %s, commit %s; %s. %s\n"
                         .formatted(run.command(), run.date(), run.commit(), run.machine(), run.method())
                 + table(run, "ratio", Result.class, RatioTable::of)
                 + table(run, "factor", Growth.class, Growth::table)
-                + table(run, "value", Figure.class, Figure::table);
+                + table(run, "value", Figure.class, figures -> FigureGrid.tables(benchmark, figures));
     }
 
     /** Returns the table of the results that have this field, or nothing. */

@@ -2,15 +2,16 @@ package io.redtier.benchmarks.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Finds stored results for one table, and remembers when they were measured. */
+/** Finds stored results for one table, and remembers the runs that measured them. */
 final class Lookup {
     private final Map<String, List<Run>> runs;
-    private final Collection<String> dates = new TreeSet<>();
+    private final Set<Run> sources = new HashSet<>();
 
     Lookup(Map<String, List<Run>> runs) {
         this.runs = runs;
@@ -33,7 +34,7 @@ final class Lookup {
         for (Run run : runs.getOrDefault(benchmark, List.of())) {
             for (JsonNode result : run.results()) {
                 if (Run.key(result).equals(key) && result.path(field).isNumber()) {
-                    dates.add(run.date() + (run.machine().contains("busy host") ? " on a busy host" : ""));
+                    sources.add(run);
                     return result;
                 }
             }
@@ -49,8 +50,14 @@ final class Lookup {
                 .anyMatch(result -> Run.key(result).equals(key));
     }
 
-    /** Returns the dates of the results that were read. */
-    String dates() {
-        return String.join(", ", dates);
+    /** Returns a sentence with the dates of the results that were read, which says so if they come from several runs. */
+    String origin() {
+        String dates = sources.stream()
+                .map(run -> run.date() + (run.machine().contains("busy host") ? " on a busy host" : ""))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return (sources.size() == 1 ? "Measured: " : "From " + sources.size() + " separate measurements: ") + dates
+                + ".";
     }
 }

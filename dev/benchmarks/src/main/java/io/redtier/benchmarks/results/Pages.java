@@ -36,13 +36,13 @@ final class Pages {
         if (name.startsWith(CapacityTables.BENCHMARK + "/") && !runs.containsKey(CapacityTables.BENCHMARK)) {
             return NOT_RECORDED;
         }
-        if (name.equals(FleetTables.FAILOVERS) && !new FleetTables(new Lookup(runs)).isRecorded()) {
+        if (name.startsWith(FleetTables.BENCHMARK + "/") && !new FleetTables(new Lookup(runs)).isRecorded(name)) {
             return NOT_RECORDED;
         }
         if (!name.startsWith(FULL)) {
             return new Summaries(new Lookup(runs)).named(name);
         }
-        List<Run> ofBenchmark = runs.get(name.substring(FULL.length()));
-        return ofBenchmark == null ? NOT_RECORDED : FullTables.of(ofBenchmark);
+        String benchmark = name.substring(FULL.length());
+        return runs.containsKey(benchmark) ? FullTables.of(benchmark, runs.get(benchmark)) : NOT_RECORDED;
     }
 }

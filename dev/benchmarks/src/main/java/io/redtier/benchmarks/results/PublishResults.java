@@ -48,9 +48,12 @@ public final class PublishResults implements Callable<Integer> {
             for (Path output : outputs) {
                 repetitions.add(ResultFiles.readOutput(output));
             }
-            List<JsonNode> results = Run.medians(repetitions);
+            List<JsonNode> results = Run.medians(repetitions).stream()
+                    .filter(result -> !OmittedResults.contains(name, Run.key(result)))
+                    .toList();
             if (results.isEmpty()) {
-                System.err.println(command + " measured nothing, so nothing was recorded; check its options.");
+                System.err.println(
+                        command + " measured nothing that is published, so nothing was recorded; check its options.");
                 return 1;
             }
             String method = outputs.size() == 1 ? "One run." : "Medians of " + outputs.size() + " runs.";

@@ -41,7 +41,7 @@ final class ResultFiles {
         return JSON.readValue(file.toFile(), new TypeReference<List<JsonNode>>() {});
     }
 
-    /** Stores a run. Its results replace earlier results with the same keys. */
+    /** Stores a run. Its results replace earlier results with the same keys, and earlier runs of the same command. */
     void add(String benchmark, Run run) throws IOException {
         List<Run> runs = run.replacing(read().getOrDefault(benchmark, List.of()));
         Files.writeString(

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param results as {@code --json} writes them: comparisons, figures or growth factors
  */
 record Run(String command, String commit, String date, String machine, String method, List<JsonNode> results) {
+    /** Marks a baseline's figure, which is superseded together with the figure that it is paired with. */
+    private static final String BASELINE = ", (ratio to the )?baseline$";
 
     Run {
         if (Stream.of(command, commit, date, machine, method).anyMatch(text -> text == null || text.isBlank())) {
@@ -69,18 +71,26 @@ record Run(String command, String commit, String date, String machine, String me
                 .asDouble();
     }
 
-    /** Returns this run, followed by the results of the earlier runs that this run did not measure. */
+    /**
+     * Returns this run, followed by the results of the earlier runs that this run did not measure. An earlier run of the
+     * same command is dropped as a whole, because its remaining results have been renamed or removed from the benchmark.
+     */
     List<Run> replacing(List<Run> earlier) {
         Set<String> measured = results.stream().map(Run::key).collect(Collectors.toSet());
         List<Run> runs = new ArrayList<>(List.of(this));
         for (Run run : earlier) {
             List<JsonNode> kept = run.results.stream()
-                    .filter(result -> !measured.contains(key(result)))
+                    .filter(result -> !measured.contains(key(result).replaceFirst(BASELINE, "")))
                     .toList();
-            if (!kept.isEmpty()) {
+            if (!kept.isEmpty() && !run.workload().equals(workload())) {
                 runs.add(new Run(run.command, run.commit, run.date, run.machine, run.method, kept));
             }
         }
         return runs;
+    }
+
+    /** Returns the command without the options that only skip the build, and without the baseline. */
+    private String workload() {
+        return command.replaceAll(" --(no-build|prepared|baseline \\S+)", "");
     }
 }

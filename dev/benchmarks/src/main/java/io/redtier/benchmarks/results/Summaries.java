@@ -13,6 +13,9 @@ final class Summaries {
 
     private static final String KILL = ": kill -9 of a primary, write pause (median of 10)";
     private static final String SLOWEST_KILL = ": kill -9 of a primary, write pause (longest of 10)";
+    private static final String WORKLOAD = "1000 policies of one workload";
+    private static final String CLUSTERS = "200 RedisClusters with 280 pods";
+    private static final String POLICIES = "5000 policies of 500 workloads on 125 RedisClusters";
 
     private final Lookup results;
 
@@ -25,18 +28,22 @@ final class Summaries {
                 switch (name) {
                     case "headline" -> headline();
                     case "operator" -> operator();
+                    case "operator-cpu" -> operatorCpu();
                     case "library" -> new ThroughputTables(results).library();
-                    case "sidecar" -> sidecar();
+                    case "sidecar" -> new ThroughputTables(results).sidecar();
+                    case "sidecar-cost" -> sidecarCost();
                     case "rate-limit-service" -> rateLimitService();
                     case "redis" -> redis();
                     case "failover" -> failover();
+                    case "rolling-update" -> rollingUpdate();
                     case "capacity/plan" -> new CapacityTables(results).plan();
                     case "capacity/ceilings" -> new CapacityTables(results).ceilings();
                     case FleetTables.FAILOVERS -> new FleetTables(results).failovers();
+                    case FleetTables.SWITCHOVER -> new FleetTables(results).switchover();
                     default ->
                         throw new IllegalArgumentException("no table is named '" + name + "'; add it to Summaries");
                 };
-        return text + "\nMeasured: " + results.dates() + ".\n";
+        return text + "\n" + results.origin() + "\n";
     }
 
     private String headline() {
@@ -55,33 +62,32 @@ final class Summaries {
     }
 
     private String operator() {
-        String workload = "1000 policies of one workload";
-        return header("Resources", "Peak resident memory", "Heap in use", "CPU while nothing changes")
-                + operatorRow(workload, workload, value("size", workload + ": CPU while idle"))
-                + operatorRow(
-                        "200 RedisClusters with 280 pods",
-                        "200 RedisClusters",
-                        value("idle", "200 idle RedisClusters: CPU of the operator"))
-                + operatorRow(
-                        "5000 policies of 500 workloads on 125 RedisClusters, with `-Xmx320m`",
-                        "5000 policies",
-                        value("size", "5000 policies: CPU while idle"))
-                + "\nWith 2000 policies of 200 workloads on 50 RedisClusters, the resident memory peaks at "
-                + mebibytes(value("policies", "resident memory, the most")) + ".\n";
+        return header("Resources", "Peak resident memory", "Heap in use")
+                + operatorRow(WORKLOAD, WORKLOAD)
+                + row(
+                        "2000 policies of 200 workloads on 50 RedisClusters",
+                        mebibytes(value("policies", "resident memory, the most")),
+                        "Not measured")
+                + operatorRow(CLUSTERS, "200 RedisClusters")
+                + operatorRow(POLICIES + ", with `-Xmx320m`", "5000 policies");
     }
 
-    private String operatorRow(String label, String size, double cores) {
+    private String operatorRow(String label, String size) {
         return row(
                 label,
                 mebibytes(value("size", size + ": peak resident memory")),
-                mebibytes(value("size", size + ": heap in use")),
-                millicores(cores));
+                mebibytes(value("size", size + ": heap in use")));
     }
 
-    private String sidecar() {
-        return new ThroughputTables(results).sidecar()
-                + "\n"
-                + header("At half of the maximum throughput", "Added latency, median", "Added latency, p99")
+    private String operatorCpu() {
+        return header("Resources", "CPU while nothing changes")
+                + row(WORKLOAD, millicores(value("size", WORKLOAD + ": CPU while idle")))
+                + row(CLUSTERS, millicores(value("idle", "200 idle RedisClusters: CPU of the operator")))
+                + row(POLICIES, millicores(value("size", "5000 policies: CPU while idle")));
+    }
+
+    private String sidecarCost() {
+        return header("At half of the maximum throughput", "Added latency, median", "Added latency, p99")
                 + latencyRow("Rate limit, and forwarding", "limited")
                 + latencyRow("Rate limit, and a cached response from Redis", "cached")
                 + "\nUnder full load, the sidecar's resident memory peaks at "
@@ -141,14 +147,18 @@ final class Summaries {
     }
 
     private String failover() {
-        String roll = ": all pods replaced, longest write pause (median of 3)";
-        String lost = ": all pods replaced, lost writes";
-        return header("Event", "Sentinel mode, two replicas", "Cluster mode, three shards with one replica each")
+        return header("Event", "Sentinel mode", "Cluster mode")
                 + row("A primary's process is killed; median pause", pause("Sentinel" + KILL), pause("Cluster" + KILL))
                 + row(
                         "The longest pause of ten such kills",
                         pause("Sentinel" + SLOWEST_KILL),
-                        pause("Cluster" + SLOWEST_KILL))
+                        pause("Cluster" + SLOWEST_KILL));
+    }
+
+    private String rollingUpdate() {
+        String roll = ": all pods replaced, longest write pause (median of 3)";
+        String lost = ": all pods replaced, lost writes";
+        return header("Event", "Sentinel mode", "Cluster mode")
                 + row(
                         "A rolling update replaces all pods; longest pause, median of three updates",
                         pause("Sentinel" + roll),

@@ -61,7 +61,7 @@ final class ThroughputTables {
 
     /** Returns the README's rows, which have the medians across the link. */
     String headlineRows() {
-        return headlineRow(HITS) + headlineRow(DECISIONS) + headlineRow(LIMITED) + headlineRow(CACHED);
+        return headlineRow(DECISIONS) + headlineRow(LIMITED) + headlineRow(HITS) + headlineRow(CACHED);
     }
 
     private String headlineRow(Comparison comparison) {

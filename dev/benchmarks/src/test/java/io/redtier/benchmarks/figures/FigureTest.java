@@ -14,12 +14,8 @@ class FigureTest {
             new Figure("most", 3, "ms", 2), new Figure("least", 3, "", 2.0, true), Figure.reported("alone", 0.5, "s"));
 
     @Test
-    void aTableSaysWhichWayAGoalGoes() {
-        assertThat(Figure.table(FIGURES)).endsWith("""
-                        | most | **3 ms** | at most 2 ms |
-                        | least | 3 | at least 2 |
-                        | alone | 0.50 s |  |
-                        """);
+    void aCellSaysWhichWayAGoalGoes() {
+        assertThat(FIGURES).extracting(Figure::cell).containsExactly("**3 ms** (goal ≤2)", "3 (goal ≥2)", "0.50 s");
     }
 
     @Test

@@ -2,8 +2,11 @@ package io.redtier.benchmarks.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.redtier.benchmarks.figures.Figure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +44,7 @@ class PublishedResultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"results/example", "capacity/plan", "fleet/failovers"})
+    @ValueSource(strings = {"results/example", "capacity/plan", "fleet/failovers", "fleet/switchover"})
     void marksTheTablesOfABenchmarkWithoutResults(String table) {
         assertThat(Pages.filled(PLACE.replace("results/example", table), Map.of()))
                 .contains(Pages.NOT_RECORDED);
@@ -54,8 +57,82 @@ class PublishedResultsTest {
         assertThat(new ResultFiles(ROOT).read()).isNotEmpty().allSatisfy((benchmark, runs) -> {
             assertThat(page).containsOnlyOnce("<!-- figures:results/" + benchmark + " -->");
             assertThat(runs.stream().flatMap(run -> run.results().stream()).map(Run::key))
-                    .doesNotHaveDuplicates();
+                    .doesNotHaveDuplicates()
+                    .noneMatch(key -> OmittedResults.contains(benchmark, key));
+            assertThat(runs).extracting(Run::command).noneMatch(command -> command.contains(" /"));
         });
+    }
+
+    /** The commit must be an ancestor, because a rebased commit still exists in the clone in which it was rebased. */
+    @Test
+    void everyRunCitesACommitOfTheHistory() throws Exception {
+        assumeTrue(
+                Files.exists(ROOT.resolve(".git"))
+                        && git("rev-parse", "--is-shallow-repository").equals(List.of("false")),
+                "no Git history: this is a shallow clone or no clone, or git is missing");
+        List<String> history = git("rev-list", "HEAD");
+
+        new ResultFiles(ROOT).read().forEach((benchmark, runs) -> assertThat(
+                        runs.stream().map(Run::commit))
+                .as(
+                        "the commits of results/%s.json must be in the history; after a rebase, cite the rebased commit"
+                                + " if the measured code is the same, or else record again",
+                        benchmark)
+                .allMatch(
+                        cited -> history.stream().anyMatch(commit -> commit.startsWith(cited.replace("-dirty", "")))));
+    }
+
+    @Test
+    void recordingReplacesAllResultsOfTheSameCommand() throws IOException {
+        publishAs("example", "bench --no-build", "first", list(figure("former name", 1)));
+        publishAs("example", "bench", "second", list(figure("new name", 2)));
+
+        assertThat(new ResultFiles(checkout).read().get("example"))
+                .extracting(Run::commit)
+                .containsExactly("second");
+    }
+
+    @Test
+    void recordingReplacesTheBaselineOfAFigure() throws IOException {
+        publish("first", list(figure("a", 1), figure("a, baseline", 2), figure("a, ratio to the baseline", 3)));
+        publish("second", list(figure("a", 4)));
+
+        assertThat(new ResultFiles(checkout).read().get("example"))
+                .extracting(Run::commit)
+                .containsExactly("second");
+    }
+
+    @Test
+    void recordingOmitsResultsThatAnotherBenchmarkPublishes() throws IOException {
+        publishAs("library", "bench", "first", list(comparison("cache-hit", "peer", 2, 100), figure("a", 1)));
+
+        assertThat(new ResultFiles(checkout).read().get("library").get(0).results())
+                .extracting(Run::key)
+                .containsExactly("a");
+    }
+
+    @Test
+    void aSummarySaysWhetherItsFiguresComeFromSeveralRuns() throws IOException {
+        publish("first", list(figure("a", 1), figure("b", 2)));
+        publish("second", list(figure("c", 3)));
+        Lookup results = new Lookup(new ResultFiles(checkout).read());
+
+        results.number("example", "a", "value");
+        results.number("example", "b", "value");
+        assertThat(results.origin()).startsWith("Measured: ");
+        results.number("example", "c", "value");
+        assertThat(results.origin()).startsWith("From 2 separate measurements: ");
+    }
+
+    @Test
+    void showsTheVariantsOfAFigureInColumns() {
+        List<Figure> figures = List.of(
+                new Figure("Sentinel: pause", 3, "s", 2),
+                Figure.reported("Cluster: pause", 1, "s"),
+                Figure.reported("other", 4, "s"));
+
+        assertThat(FigureGrid.tables("failover", figures))
+                .contains("| figure | Sentinel | Cluster |", "| pause | **3 s** (goal ≤2) | 1 s |", "| other | 4 s |");
     }
 
     @Test
@@ -133,14 +210,38 @@ class PublishedResultsTest {
         return "[" + String.join(",", results) + "]";
     }
 
+    /** Returns the lines that git prints, or none if it cannot be started. */
+    private static List<String> git(String... arguments) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git", "-C", ROOT.toString()));
+        command.addAll(List.of(arguments));
+        try {
+            Process git = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            git.waitFor();
+            return output.lines().toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
     private void publish(String commit, String... outputs) throws IOException {
+        publishAs("example", "bench --only " + commit, commit, outputs);
+    }
+
+    private void publishAs(String name, String command, String commit, String... outputs) throws IOException {
         Files.createDirectories(checkout.resolve("dev/benchmarks/results"));
         Files.createDirectories(checkout.resolve("docs"));
         for (String page : Pages.ALL) {
             Files.writeString(checkout.resolve(page), PLACE);
         }
         List<String> arguments = new ArrayList<>(List.of(
-                "--root=" + checkout, "--name=example", "--command=bench", "--machine=2 CPUs", "--commit=" + commit));
+                "--root=" + checkout,
+                "--name=" + name,
+                "--command=" + command,
+                "--machine=2 CPUs",
+                "--commit=" + commit));
         for (String output : outputs) {
             arguments.add(Files.writeString(Files.createTempFile(checkout, "output", ".json"), output)
                     .toString());
