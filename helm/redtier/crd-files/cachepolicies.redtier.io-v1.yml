@@ -2924,7 +2924,7 @@ spec:
                   type: object
                 type: array
               caches:
-                description: Recent metrics of the caches that were used.
+                description: Recent metrics of each used cache of a CachePolicy.
                 items:
                   properties:
                     hitRatePercent:
@@ -3031,7 +3031,7 @@ spec:
                 x-kubernetes-list-type: map
               details:
                 description: Repeats the condition messages that are longer than 200
-                  characters, which versions up to 1.2.0 truncated.
+                  characters. The conditions have the same text.
                 items:
                   properties:
                     message:
@@ -3113,7 +3113,7 @@ spec:
                 properties:
                   clusterDomain:
                     description: DNS domain of the Kubernetes cluster, which completes
-                      host. Absent before version 1.0.0.
+                      host.
                     type: string
                   grpcPort:
                     description: Port of the gRPC service envoy.service.ratelimit.v3.
@@ -3158,7 +3158,7 @@ spec:
                   unknownHostChecks:
                     description: Checks of about the last ten minutes for a host that
                       no targeted route of the namespace has. Such requests are not
-                      limited. Absent until a pod of version 1.0.0 or later has reported.
+                      limited. Absent until a pod of the service has reported.
                     type: integer
                 type: object
               instances:
@@ -3177,7 +3177,7 @@ spec:
                     type: integer
                 type: object
               limits:
-                description: Recent metrics of the limits that were used.
+                description: Recent metrics of each used limit of a RateLimitPolicy.
                 items:
                   properties:
                     allowed:
@@ -3273,8 +3273,8 @@ spec:
                     type: string
                 type: object
               queues:
-                description: The jobs of each queue. The operator reads them from
-                  Redis every 10 s.
+                description: The jobs of each queue of a CachePolicy. The operator
+                  reads them from Redis every 10 s.
                 items:
                   properties:
                     dead:
@@ -3699,8 +3699,8 @@ spec:
                   type: object
                 type: array
               writeBehind:
-                description: The changes of each write-behind cache. The operator
-                  reads them from Redis every 10 s.
+                description: The changes of each write-behind cache of a CachePolicy.
+                  The operator reads them from Redis every 10 s.
                 items:
                   properties:
                     dead:

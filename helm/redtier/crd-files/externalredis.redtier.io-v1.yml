@@ -855,7 +855,7 @@ spec:
                 x-kubernetes-list-type: map
               details:
                 description: Repeats the condition messages that are longer than 200
-                  characters, which versions up to 1.2.0 truncated.
+                  characters. The conditions have the same text.
                 items:
                   properties:
                     message:

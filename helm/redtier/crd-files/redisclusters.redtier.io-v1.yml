@@ -3305,7 +3305,7 @@ spec:
                   have been impossible for some time, the operator approves the step
                   that restores them with the best reachable copy, which can lose
                   data. Changing it restarts no pod. Default: the operator waits for
-                  a person''s approval.'
+                  an administrator''s approval.'
                 properties:
                   after:
                     default: 1m
@@ -6095,12 +6095,13 @@ spec:
                 description: 'Conditions: Ready (a client that uses the binding Secret
                   can write now), Progressing, Degraded, TopologyHealthy, ConfigurationApplied
                   and NetworkIsolated. Also present when they apply: PodsSpread (with
-                  replicas or sentinels: whether the pods run on more than one Kubernetes
-                  node), CertificatesValid (with TLS), BackupHealthy (with a backup
-                  schedule), Restored (with spec.restoreFrom), MaintenancePending
-                  (with spec.maintenanceWindow), AutoscalingActive (with spec.autoscaling)
-                  and VersionUpdated (with spec.maintenanceWindow.autoMinorUpgrade).
-                  The API reference lists all conditions and their reasons.'
+                  replicas or sentinels: whether any one Kubernetes node can fail
+                  without a loss of data or of automatic failover), CertificatesValid
+                  (with TLS), BackupHealthy (with a backup schedule), Restored (with
+                  spec.restoreFrom), MaintenancePending (with spec.maintenanceWindow),
+                  AutoscalingActive (with spec.autoscaling) and VersionUpdated (with
+                  spec.maintenanceWindow.autoMinorUpgrade). The API reference lists
+                  all conditions and their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -6128,7 +6129,7 @@ spec:
                 type: string
               details:
                 description: Repeats the condition messages that are longer than 200
-                  characters, which versions up to 1.2.0 truncated.
+                  characters. The conditions have the same text.
                 items:
                   properties:
                     message:

@@ -66,6 +66,6 @@ public class ExternalRedisStatus {
     private ClusterUsageStatus usage;
 
     @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
+            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
     private List<ConditionDetail> details;
 }

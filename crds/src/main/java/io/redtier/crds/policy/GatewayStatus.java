@@ -13,7 +13,7 @@ public class GatewayStatus {
     @JsonPropertyDescription("Host name of the rate limit service, for example redtier-ratelimit.shop.svc.")
     private String host;
 
-    @JsonPropertyDescription("DNS domain of the Kubernetes cluster, which completes host. Absent before version 1.0.0.")
+    @JsonPropertyDescription("DNS domain of the Kubernetes cluster, which completes host.")
     private String clusterDomain;
 
     @JsonPropertyDescription("Port of the HTTP check, for Traefik, nginx, Caddy and Envoy's ext_authz.")
@@ -26,6 +26,6 @@ public class GatewayStatus {
     private List<RouteStatus> routes;
 
     @JsonPropertyDescription(
-            "Checks of about the last ten minutes for a host that no targeted route of the namespace has. Such requests are not limited. Absent until a pod of version 1.0.0 or later has reported.")
+            "Checks of about the last ten minutes for a host that no targeted route of the namespace has. Such requests are not limited. Absent until a pod of the service has reported.")
     private Long unknownHostChecks;
 }

@@ -42,7 +42,7 @@ public class PolicyStatus {
     @JsonPropertyDescription("How many instances have loaded the published revision.")
     private InstancesStatus instances;
 
-    @JsonPropertyDescription("Recent metrics of the caches that were used.")
+    @JsonPropertyDescription("Recent metrics of each used cache of a CachePolicy.")
     private List<CacheStatus> caches;
 
     @JsonPropertyDescription(
@@ -50,13 +50,14 @@ public class PolicyStatus {
                     + "spec.caches. At most 20, in alphabetical order.")
     private List<String> undeclaredCaches;
 
-    @JsonPropertyDescription("Recent metrics of the limits that were used.")
+    @JsonPropertyDescription("Recent metrics of each used limit of a RateLimitPolicy.")
     private List<LimitStatus> limits;
 
-    @JsonPropertyDescription("The jobs of each queue. The operator reads them from Redis every 10 s.")
+    @JsonPropertyDescription("The jobs of each queue of a CachePolicy. The operator reads them from Redis every 10 s.")
     private List<QueueStatus> queues;
 
-    @JsonPropertyDescription("The changes of each write-behind cache. The operator reads them from Redis every 10 s.")
+    @JsonPropertyDescription(
+            "The changes of each write-behind cache of a CachePolicy. The operator reads them from Redis every 10 s.")
     private List<WriteBehindStatus> writeBehind;
 
     @JsonPropertyDescription("The answer to the annotation redtier.io/queue, while a CachePolicy has that annotation.")
@@ -89,6 +90,6 @@ public class PolicyStatus {
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
+            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
     private List<ConditionDetail> details;
 }

@@ -256,7 +256,7 @@ public class RedisClusterSpec {
 
     @JsonPropertyDescription("Prefers availability to data, for caches. When writes have been impossible for some time,"
             + " the operator approves the step that restores them with the best reachable copy, which can lose data."
-            + " Changing it restarts no pod. Default: the operator waits for a person's approval.")
+            + " Changing it restarts no pod. Default: the operator waits for an administrator's approval.")
     private AutoRecoverySpec autoRecovery;
 
     @JsonPropertyDescription(

@@ -140,14 +140,15 @@ public class RedisClusterStatus {
     @JsonPropertyDescription(
             "Conditions: Ready (a client that uses the binding Secret can write now), Progressing, Degraded, "
                     + "TopologyHealthy, ConfigurationApplied and NetworkIsolated. Also present when they apply: PodsSpread "
-                    + "(with replicas or sentinels: whether the pods run on more than one Kubernetes node), CertificatesValid "
-                    + "(with TLS), BackupHealthy (with a backup schedule), Restored (with spec.restoreFrom), MaintenancePending"
+                    + "(with replicas or sentinels: whether any one Kubernetes node can fail without a loss of data or of "
+                    + "automatic failover), CertificatesValid (with TLS), BackupHealthy (with a backup schedule), "
+                    + "Restored (with spec.restoreFrom), MaintenancePending"
                     + " (with spec.maintenanceWindow), AutoscalingActive (with spec.autoscaling) and VersionUpdated (with "
                     + "spec.maintenanceWindow.autoMinorUpgrade). "
                     + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
 
     @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters, which versions up to 1.2.0 truncated.")
+            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
     private List<ConditionDetail> details;
 }
