@@ -71,11 +71,13 @@ nav:
           - api-externalredis.md
           - api-cachepolicy.md
           - api-ratelimitpolicy.md
+          - api-policy-status.md
       - Mechanisms and rare cases:
           - resilience-reference.md
           - caches-reference.md
           - sidecar-reference.md
       - runtime.md
+      - properties.md
       - Javadoc: javadoc/index.html
       - kubectl.md
       - metrics.md
@@ -95,6 +97,7 @@ nav:
       - real-cluster.md
       - kubernetes-tests.md
       - release.md
+      - guarantee-tests.md
       - test-results.md
       - benchmarks.md
       - security-policy.md
@@ -110,6 +113,7 @@ extra:
     stored-formats.md: dev/stored-formats.md
     embedded-cluster.md: dev/embedded-cluster.md
     real-cluster.md: dev/real-cluster.md
+    guarantee-tests.md: dev/guarantee-tests.md
     dev.md: dev/README.md
     devcluster.md: dev/devcluster/README.md
     kubernetes-tests.md: dev/kubernetes/README.md
@@ -121,8 +125,8 @@ extra:
   # Factors for the search rank. Guides come before the pages that mention every feature.
   search_boost:
     0.3: [api-reference.md, api-rediscluster.md, api-redisbackup.md, api-externalredis.md, api-cachepolicy.md, api-ratelimitpolicy.md,
-          changelog.md, benchmarks.md, test-results.md, contributing.md, architecture.md, design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md,
-          devcluster.md, kubernetes-tests.md, release.md]
+          api-policy-status.md, guarantee-tests.md, changelog.md, benchmarks.md, test-results.md, contributing.md, architecture.md,
+          design-decisions.md, stored-formats.md, embedded-cluster.md, real-cluster.md, devcluster.md, kubernetes-tests.md, release.md]
 
 validation:
   omitted_files: warn
