@@ -21,6 +21,7 @@ import picocli.CommandLine;
 
 class PublishedResultsTest {
     private static final Path ROOT = Path.of("../..");
+    private static final String FIRST_RELEASE = "0439f82";
     private static final String PLACE = "before\n<!-- figures:results/example -->\nold\n<!-- /figures -->\nafter\n";
 
     @TempDir
@@ -66,11 +67,10 @@ class PublishedResultsTest {
     /** The commit must be an ancestor, because a rebased commit still exists in the clone in which it was rebased. */
     @Test
     void everyRunCitesACommitOfTheHistory() throws Exception {
-        assumeTrue(
-                Files.exists(ROOT.resolve(".git"))
-                        && git("rev-parse", "--is-shallow-repository").equals(List.of("false")),
-                "no Git history: this is a shallow clone or no clone, or git is missing");
         List<String> history = git("rev-list", "HEAD");
+        assumeTrue(
+                history.stream().anyMatch(commit -> commit.startsWith(FIRST_RELEASE)),
+                "no Git history: this is a shallow clone or a copy of the files, or git is missing");
 
         new ResultFiles(ROOT).read().forEach((benchmark, runs) -> assertThat(
                         runs.stream().map(Run::commit))
