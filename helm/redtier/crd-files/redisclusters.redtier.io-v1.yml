@@ -4071,8 +4071,8 @@ spec:
                     type: object
                   externalTrafficPolicy:
                     description: 'Cluster: a Kubernetes node forwards connections
-                      to any gateway pod. Local: only to the gateway pods on that
-                      node. Default: Cluster.'
+                      to any pod of the external access proxy. Local: only to the
+                      proxy''s pods on that node. Default: Cluster.'
                     enum:
                     - Cluster
                     - Local
@@ -4170,14 +4170,14 @@ spec:
                     type: object
                   replicas:
                     default: 2
-                    description: 'Number of gateway pods, which proxy external connections
-                      to Redis. Default: 2.'
+                    description: 'Number of pods of the external access proxy, which
+                      forwards external connections to Redis. Default: 2.'
                     maximum: 32.0
                     minimum: 1.0
                     type: integer
                   resources:
-                    description: 'CPU and memory requests and limits of each gateway
-                      pod. Default: the same as for a sidecar.'
+                    description: 'CPU and memory requests and limits of each pod of
+                      the external access proxy. Default: the same as for a sidecar.'
                     properties:
                       limits:
                         additionalProperties:
@@ -5246,7 +5246,7 @@ spec:
                   quorum:
                     default: 2
                     description: 'Number of sentinels that must agree that the primary
-                      is down. Must be at most replicas. Default: 2.'
+                      is down. Must be at most sentinel.replicas. Default: 2.'
                     maximum: 9.0
                     minimum: 1.0
                     type: integer

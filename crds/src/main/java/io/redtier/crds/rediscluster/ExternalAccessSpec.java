@@ -61,8 +61,8 @@ public class ExternalAccessSpec extends ServiceSettings {
     @Size(min = 1, max = 317)
     private String loadBalancerClass;
 
-    @JsonPropertyDescription("Cluster: a Kubernetes node forwards connections to any gateway pod. Local: only to the"
-            + " gateway pods on that node. Default: Cluster.")
+    @JsonPropertyDescription("Cluster: a Kubernetes node forwards connections to any pod of the external access proxy."
+            + " Local: only to the proxy's pods on that node. Default: Cluster.")
     private ExternalTrafficPolicy externalTrafficPolicy;
 
     @JsonPropertyDescription("Fixed node ports, which must be in the node port range of the Kubernetes cluster."
@@ -77,14 +77,15 @@ public class ExternalAccessSpec extends ServiceSettings {
             message = "use CIDR notation for each network, such as 203.0.113.0/24")
     private List<@Size(max = 64) String> sourceRanges;
 
-    @JsonPropertyDescription("Number of gateway pods, which proxy external connections to Redis. Default: 2.")
+    @JsonPropertyDescription("Number of pods of the external access proxy, which forwards external connections to"
+            + " Redis. Default: 2.")
     @Min(1)
     @Max(32)
     @Default("2")
     private Integer replicas;
 
-    @JsonPropertyDescription(
-            "CPU and memory requests and limits of each gateway pod. Default: the same as for a sidecar.")
+    @JsonPropertyDescription("CPU and memory requests and limits of each pod of the external access proxy. Default:"
+            + " the same as for a sidecar.")
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 }

@@ -38,8 +38,8 @@ public class SentinelSpec {
     @Default("3")
     private Integer replicas;
 
-    @JsonPropertyDescription(
-            "Number of sentinels that must agree that the primary is down. Must be at most replicas. Default: 2.")
+    @JsonPropertyDescription("Number of sentinels that must agree that the primary is down. Must be at most"
+            + " sentinel.replicas. Default: 2.")
     @Min(1)
     @Max(9)
     @Default("2")
