@@ -4,13 +4,23 @@ import {setTimeout as sleep} from 'node:timers/promises';
 
 const [kind, key, count, ...apps] = process.argv.slice(2);
 const [SHOP, NODE] = [0, 1];
+const ATTEMPTS = 15;
 
-// Status 503 means that Redis did not reply in time.
+// In an overload, the shop closes the new connections of an address that already has many.
+function closedByShop(url, error) {
+  return url.startsWith(`${apps[SHOP]}/`) && ['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'].includes(error.cause?.code);
+}
+
+// Status 503 means that Redis did not reply in time, or that the shop is overloaded.
 async function retried(url, options) {
   for (let attempt = 1; ; attempt++) {
-    const response = await fetch(url, options);
-    if (response.status !== 503 || attempt === 15) return response;
-    await response.text();
+    try {
+      const response = await fetch(url, options);
+      if (response.status !== 503 || attempt === ATTEMPTS) return response;
+      await response.text();
+    } catch (error) {
+      if (!closedByShop(url, error) || attempt === ATTEMPTS) throw error;
+    }
     await sleep(1000);
   }
 }
