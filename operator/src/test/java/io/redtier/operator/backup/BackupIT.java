@@ -250,6 +250,7 @@ class BackupIT {
             eventually("the volume is full, which is said while it is tried again")
                     .untilAsserted(
                             () -> assertThat(backups.status(namespace, "large").getConditions())
+                                    .isNotNull()
                                     .filteredOn(condition -> condition.getType().equals("Verified"))
                                     .singleElement()
                                     .extracting(Condition::getMessage)
