@@ -8,9 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,11 +79,30 @@ public final class Load implements Callable<Integer> {
         ended.complete(null);
         writing.join();
         try {
-            System.out.println(line(writer.readBack()));
+            System.out.println(line(readBack(writer::readBack, Writer.DEFAULT_RETRY)));
             return 0;
         } catch (JedisException e) {
             System.err.println("could not read back: " + e.getMessage());
             return 1;
+        }
+    }
+
+    /**
+     * Reads back with the retries of a write. After a restart of all pods, a Cluster node may name another node's former
+     * address for some seconds, although the RedisCluster is ready.
+     *
+     * @throws JedisException the last failure, when the retries have ended
+     */
+    static Tally readBack(Supplier<Tally> reading, Retry retry) {
+        long begin = System.nanoTime();
+        for (int attempts = 1; ; attempts++) {
+            try {
+                return reading.get();
+            } catch (JedisException e) {
+                Duration pause = retry.pauseAfter(e, attempts, Duration.ofNanos(System.nanoTime() - begin))
+                        .orElseThrow(() -> e);
+                LockSupport.parkNanos(pause.toNanos());
+            }
         }
     }
 

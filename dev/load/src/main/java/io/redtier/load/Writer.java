@@ -25,7 +25,8 @@ public final class Writer {
     /** How long a write is tried again, unless the caller gives a {@link Retry}. */
     public static final Duration RETRY = Duration.ofSeconds(10);
 
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+    static final Retry DEFAULT_RETRY = Retry.within(RETRY, Duration.ofMillis(100));
+
     /** Leaves a small machine to those whom the load is for. */
     private static final Duration PACE = Duration.ofMillis(1);
 
@@ -53,7 +54,7 @@ public final class Writer {
 
     /** @param target asked for each connection, as by a client that reads its login from files */
     Writer(Supplier<Target> target, String prefix, boolean confirm) {
-        this(() -> Session.open(target.get()), prefix, confirm, Retry.within(RETRY, RETRY_PAUSE));
+        this(() -> Session.open(target.get()), prefix, confirm, DEFAULT_RETRY);
     }
 
     private Writer(Supplier<Session> sessions, String prefix, boolean confirm, Retry retry) {
