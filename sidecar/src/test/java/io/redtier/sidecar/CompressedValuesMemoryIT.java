@@ -54,7 +54,8 @@ class CompressedValuesMemoryIT {
                "plain": {PLACE, "storage": {"maxValueSize": "32Mi", "format": "Hash"}},
                "near": {PLACE, "storage": {"compressAbove": 1024}, "nearCache": {"maxEntries": 100000, "ttl": "5m"}},
                "pages": {PLACE, "storage": {"compressAbove": 1024}, "http": {"paths": ["/**"]}},
-               "stale": {PLACE, "storage": {"compressAbove": 1024}, "staleIfError": {"freshFor": "1s"}}}}
+               "stale": {PLACE, "storage": {"compressAbove": 1024},
+                         "staleIfError": {"freshFor": "1s", "retryAfter": "10m"}}}}
             """.replace("PLACE", "\"cluster\": \"shop/redis\", \"keyPrefix\": \"app:\", \"ttl\": \"1h\"");
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
