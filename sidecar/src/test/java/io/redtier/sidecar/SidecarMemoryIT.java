@@ -4,6 +4,9 @@ import static io.redtier.sidecar.ApiWorld.patiently;
 import static io.redtier.sidecar.SidecarProcess.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.testredis.Slow;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -92,6 +95,31 @@ class SidecarMemoryIT {
 
         SidecarProcess.beforeTimeout().until(() -> sidecar.metric("shed_total{limit=\"stalled\""), value -> value > 0);
         SidecarProcess.beforeTimeout().until(() -> isHit("/pages/large"));
+    }
+
+    @Slow
+    @Test
+    void stalledDownloadsLeaveRoomInTheDirectMemory() throws IOException {
+        Buffer part = Buffer.buffer(new byte[256 << 10]);
+        sidecar.origin.answer("/endless", request -> fill(request.response().setChunked(true), part));
+        String shed = "shed_total{limit=\"stalled\"";
+        double before = sidecar.metric(shed);
+
+        for (int i = 0; i < 260; i++) {
+            open(head("/endless") + "\r\n");
+        }
+
+        SidecarProcess.beforeTimeout().until(() -> sidecar.metric(shed), value -> value >= before + 30);
+        assertThat(sidecar.directMemory()).as("MiB of 48").isBetween(10L, 40L);
+    }
+
+    private static void fill(HttpServerResponse response, Buffer part) {
+        while (!response.closed() && !response.writeQueueFull()) {
+            response.write(part);
+        }
+        if (!response.closed()) {
+            response.drainHandler(drained -> fill(response, part));
+        }
     }
 
     @Test

@@ -77,6 +77,7 @@ final class SidecarProcess implements AutoCloseable {
                         "@../sidecar-image/src/main/image/jvm.options",
                         "-XX:ActiveProcessorCount=64",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:NativeMemoryTracking=summary",
                         "-cp",
                         System.getProperty("java.class.path"),
                         main.getName())
@@ -90,6 +91,15 @@ final class SidecarProcess implements AutoCloseable {
     String jcmd(String command) throws IOException {
         Process jcmd = new ProcessBuilder(tool("jcmd"), Long.toString(process.pid()), command).start();
         return new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the MiB of direct buffers, which the JVM reports as other native memory. */
+    long directMemory() throws IOException {
+        return Pattern.compile("Other \\(reserved=(\\d+)MB")
+                .matcher(jcmd("VM.native_memory summary scale=MB"))
+                .results()
+                .mapToLong(other -> Long.parseLong(other.group(1)))
+                .sum();
     }
 
     static String call(int port, String line, String body) throws IOException {

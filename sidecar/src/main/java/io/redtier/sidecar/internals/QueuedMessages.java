@@ -27,6 +27,10 @@ public final class QueuedMessages extends ChannelInboundHandlerAdapter {
     public static void protect(HttpConnection connection) {
         if (connection instanceof VertxConnection http1) {
             http1.channel().pipeline().addBefore(Channels.VERTX_HANDLER, null, INSTANCE);
+            boolean isToTheApp = http1.channel().parent() == null;
+            if (isToTheApp) {
+                http1.channel().pipeline().addBefore(Channels.VERTX_HANDLER, null, new PausedResponses(http1));
+            }
             // Vert.x stops reading only after a series of reads, which is up to 1 MiB by default.
             http1.channel()
                     .config()

@@ -17,7 +17,7 @@ public record LoadLimits(int connections, int requests, int stalled, int uploads
     private static final long HEAP_PER_CONNECTION = 12 * 1024;
     private static final long HEAP_PER_REQUEST = 30 * 1024;
     private static final long HEAP_PER_UPLOAD = 400 * 1024;
-    private static final long BUFFERS_PER_STALLED = 120 * 1024;
+    private static final long BUFFERS_PER_STALLED = 192 * 1024;
 
     /** Creates limits on the counts alone. */
     public LoadLimits(int connections, int requests, int stalled, int uploads) {

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.internals;
 
 import static io.redtier.sidecar.KeptClients.keep;
+import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,12 +58,41 @@ class QueuedMessagesIT {
                     request.end();
                 });
         HttpClientResponse response = get(paused.future());
-        get(closed.future());
+        // The image's transport, epoll, also reads a paused connection to its end when the peer closes it.
+        eventually().until(() -> {
+            Channels.of(response.request().connection()).read();
+            return closed.future().isComplete();
+        });
 
         Future<Buffer> body = response.body();
         response.resume();
 
         assertThat(get(body)).hasToString("x".repeat(20));
+    }
+
+    @Test
+    void aPausedResponseIsNotReadFurtherUntilItResumes() throws Exception {
+        Promise<NetSocket> asked = Promise.promise();
+        NetServer server = get(vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(any -> {
+                    socket.write("HTTP/1.1 200 OK\r\n" + CHUNKS.replace("0\r\n\r\n", ""));
+                    asked.complete(socket);
+                }))
+                .listen(0, "127.0.0.1"));
+        HttpClientResponse response = get(keep(vertx.httpClientBuilder()
+                        .withConnectHandler(QueuedMessages::protect)
+                        .build())
+                .request(HttpMethod.GET, server.actualPort(), "127.0.0.1", "/")
+                .compose(request -> request.send().map(HttpClientResponse::pause)));
+        Channel channel = Channels.of(response.request().connection());
+
+        assertThat(channel.eventLoop().submit(channel.config()::isAutoRead).get())
+                .isFalse();
+
+        get(get(asked.future()).write("1\r\ny\r\n0\r\n\r\n"));
+        Future<Buffer> body = response.body();
+        response.resume();
+        assertThat(get(body)).hasToString("x".repeat(20) + "y");
     }
 
     @Test
