@@ -70,7 +70,7 @@ check_arm64() {
   # The emulated JVM needs about two minutes of a whole CPU to start.
   until_true 900 greets_or_exited "$container" && [ -s response ] || answered=
   podman rm --force --time 0 redtier-release-arm64 >/dev/null 2>&1 || :
-  [ -n "$answered" ] || untrue "the sidecar does not answer: $(tail -n 20 sidecar.log)"
+  [ -n "$answered" ] || untrue "the sidecar does not answer: $(grep -vE '^[[:space:]]+at ' sidecar.log | tail -n 20)"
   expect "the response after $TOOK_MS ms" "$(cat response)" "hello from the app"
 }
 
