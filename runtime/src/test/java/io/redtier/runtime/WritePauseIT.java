@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 import redis.clients.jedis.args.ClientType;
@@ -256,21 +257,35 @@ class WritePauseIT {
         }
     }
 
-    @Test
-    void aPartitionDuringAPauseEmptiesTheNearCache() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aPartitionDuringAPauseEmptiesTheNearCache(int stallSeconds) throws Exception {
         Server primary = servers.primary();
         try (SlowLink firewall = new SlowLink(primary.port(), Duration.ZERO);
                 ServerSocket nowhere = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
             start(Documents.standalone(firewall.address()));
+            recordCommands(List.of(primary));
             pause(List.of(primary));
             awaitWrites(notStored, 1);
+            // Each check of the server sends INFO. Before one has succeeded, silence looks like a plain hang.
+            eventually().until(() -> recorded(List.of(primary), "INFO"), checks -> checks >= 2);
 
             firewall.redirect(nowhere.getLocalPort());
+            stallThisProcess(stallSeconds);
             eventually().until(() -> !redtier.health().clusters().get(Documents.CLUSTER));
             firewall.cutOff(serverPorts(primary, ClientType.NORMAL, ClientType.PUBSUB));
 
             await().atMost(Duration.ofSeconds(30)).until(() -> !isInMemory());
         }
+    }
+
+    /** Stops all threads, as a long garbage collection does. */
+    private static void stallThisProcess(int seconds) throws IOException, InterruptedException {
+        String script = "kill -STOP $PPID; sleep $0; kill -CONT $PPID";
+        assertThat(new ProcessBuilder("sh", "-c", script, Integer.toString(seconds))
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     /** Returns the ports from which the library's connections reach a server. */

@@ -26,8 +26,8 @@ final class ClientSupervisor implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 500;
     /** Failed calls wait for the next attempt, so it comes sooner than the next periodic check. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
-    /** The backoff starts again after this time without an attempt. */
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** A series of attempts ends after more periodic checks than this without one. Elapsed time would also end it when the JVM stalls. */
+    private static final int QUIET_CHECKS = 4;
 
     /** The reason for an attempt. A later constant includes the earlier ones. */
     private enum Doubt {
@@ -56,6 +56,7 @@ final class ClientSupervisor implements AutoCloseable {
     private CompletableFuture<Void> repair = CompletableFuture.completedFuture(null);
     private volatile long nextAttempt = System.nanoTime();
     private long attempts;
+    private long quietChecks;
     /** Whether the last successful attempt has kept the client, and attempts have followed each other since. */
     private boolean kept;
 
@@ -207,6 +208,8 @@ final class ClientSupervisor implements AutoCloseable {
             subscriptions.leaveFailedNodes(primaries);
             if (doubt != Doubt.NONE) {
                 startRepair();
+            } else {
+                quietChecks++;
             }
         } catch (RuntimeException | Error e) {
             // Such as a temporary lack of memory. An exception would end the periodic checks.
@@ -240,7 +243,8 @@ final class ClientSupervisor implements AutoCloseable {
         if (reason == Doubt.NONE || closed) {
             return;
         }
-        attempts = System.nanoTime() - nextAttempt > QUIET_NANOS ? 0 : attempts;
+        attempts = quietChecks > QUIET_CHECKS ? 0 : attempts;
+        quietChecks = 0;
         kept &= attempts > 0;
         Reconnect reconnect = new Reconnect(factory, subscriptions);
         try {
