@@ -223,6 +223,27 @@ class ResponseFreshnessIT {
         assertThat(world.get("/c/changed").body()).isEqualTo("broken");
     }
 
+    @Test
+    void aResponseThatIsStoredDuringTheFailingRequestIsServed() throws Exception {
+        storeStale("/c/replaced");
+        origin.answer("/c/replaced", request -> {
+            origin.answer("/c/replaced", reload -> reload.response().end("newer"));
+            Vertx.currentContext()
+                    .executeBlocking(() -> {
+                        world.get("/c/replaced", "Cache-Control", "no-cache");
+                        return eventually()
+                                .until(
+                                        () -> world.get("/c/replaced", "Cache-Control", "only-if-cached")
+                                                .body(),
+                                        "newer"::equals);
+                    })
+                    .onComplete(stored -> request.response().setStatusCode(500).end("broken"));
+        });
+        // A request can still share the previous response, which is being stored.
+        String body = eventually().until(() -> world.get("/c/replaced").body(), text -> !text.startsWith("answer"));
+        assertThat(body).isEqualTo("newer");
+    }
+
     private static void storeStale(String path) {
         origin.answer(path, "Cache-Control", "max-age=1, stale-if-error=600", "Age", "5");
         eventually().until(() -> status(world.get(path)), status -> status.contains("fwd=stale"));

@@ -47,7 +47,9 @@ final class CacheFill implements CacheInterceptor {
     private long reservedBytes;
     private final String forwardReason;
     private final long requestTime;
-    private boolean appFailed;
+    /** The response to serve because the app has not answered; or null. */
+    private CachedResponse afterFailure;
+
     private boolean privateFailure;
     private boolean ended;
     private BodyRecorder bodyRecorder;
@@ -90,11 +92,11 @@ final class CacheFill implements CacheInterceptor {
 
     @Override
     public Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure) {
-        return checkStale().compose(stale -> onFailure(context, failure, stale));
+        return findFallback().compose(fallback -> onFailure(context, failure, fallback));
     }
 
-    private Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure, boolean stale) {
-        if (!stale || UnreadableResponseException.isTooLarge(failure)) {
+    private Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure, CachedResponse fallback) {
+        if (fallback == null || UnreadableResponseException.isTooLarge(failure)) {
             if (UnreadableResponseException.isTooLarge(failure)
                     || Unanswered.of(context, failure) == Unanswered.ABANDONED
                     || CacheResponder.isGone(request)) {
@@ -104,24 +106,24 @@ final class CacheFill implements CacheInterceptor {
             }
             return Future.failedFuture(failure);
         }
-        appFailed = true;
+        afterFailure = fallback;
         privateFailure = Unanswered.of(context, failure) == Unanswered.ABANDONED;
         return Future.succeededFuture(context.request().release().response());
     }
 
     @Override
     public Future<Void> onResponse(ProxyContext context) {
-        return appFailed || context.response().getStatusCode() < 500
-                ? onResponse(context, appFailed)
-                : checkStale().compose(stale -> onResponse(context, stale));
+        return afterFailure != null || context.response().getStatusCode() < 500
+                ? onResponse(context, afterFailure)
+                : findFallback().compose(fallback -> onResponse(context, fallback));
     }
 
-    private Future<Void> onResponse(ProxyContext context, boolean stale) {
+    private Future<Void> onResponse(ProxyContext context, CachedResponse fallback) {
         ProxyResponse response = context.response();
         int status = response.getStatusCode();
         privateFailure |= status >= 500 && SharedResponseRules.isPrivateFailure(response.headers());
-        if (stale) {
-            return serveStale(response, appFailed ? BAD_GATEWAY : status);
+        if (fallback != null) {
+            return serveStale(response, afterFailure != null ? BAD_GATEWAY : status, fallback);
         }
         if (status == 304 && stored != null) {
             return serveRevalidated(response);
@@ -256,31 +258,24 @@ final class CacheFill implements CacheInterceptor {
         return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
     }
 
-    private Future<Void> serveStale(ProxyResponse response, int status) {
+    private Future<Void> serveStale(ProxyResponse response, int status, CachedResponse fallback) {
         StaleResponses stale = new StaleResponses(cacheContext, cacheRequest);
         if (!privateFailure && cacheRequest.credentials().isNone()) {
-            stale.pause(cacheMatch, stored);
+            stale.pause(cacheMatch, fallback);
         }
-        stale.count(stored);
+        stale.count(fallback);
         response.release();
         failed(status);
-        long left = Freshness.remaining(stored, cacheRequest.cacheRule().policy(), cacheContext.now());
-        return cacheContext.send(request, cacheRequest.cacheRule(), stored, CacheStatus.hit(left));
+        long left = Freshness.remaining(fallback, cacheRequest.cacheRule().policy(), cacheContext.now());
+        return cacheContext.send(request, cacheRequest.cacheRule(), fallback, CacheStatus.hit(left));
     }
 
-    private Future<Boolean> checkStale() {
-        return !ended && mayServeStale()
-                ? new StaleResponses(cacheContext, cacheRequest).isStillStored(stored)
-                : Future.succeededFuture(false);
-    }
-
-    private boolean mayServeStale() {
-        return stored != null
-                && Freshness.mayServeOnError(
-                        stored,
-                        cacheRequest.cacheRule().policy(),
-                        cacheRequest.requestCacheControl(),
-                        cacheContext.now());
+    /** Gives null if no response may replace the app's error. */
+    private Future<CachedResponse> findFallback() {
+        StaleResponses stale = new StaleResponses(cacheContext, cacheRequest);
+        return !ended && stored != null && stale.mayServe(stored)
+                ? stale.findFallback(stored)
+                : Future.succeededFuture();
     }
 
     private void releaseStored() {

@@ -19,24 +19,36 @@ record StaleResponses(CacheContext context, CacheRequest request) {
     boolean isPaused(CacheMatch match) {
         CachedResponse stored = match.usable(request);
         long now = context.now();
-        if (stored == null
-                || request.requestCacheControl().reload()
-                || !Freshness.mayServeOnError(
-                        stored, request.cacheRule().policy(), request.requestCacheControl(), now)) {
+        if (stored == null || request.requestCacheControl().reload() || !mayServe(stored)) {
             return false;
         }
         return loads().pauses().contains(pauseKey(match, stored), loads().isRunning(request.loadKey(match)) ? 0 : now);
     }
 
-    /** Gives whether a response has neither expired nor been invalidated while the app was asked. Never fails. */
-    Future<Boolean> isStillStored(CachedResponse stored) {
+    /**
+     * Gives the response to serve after the app has failed: the one from before the request, or a newer one that has replaced it. Gives
+     * null if it has expired or was invalidated meanwhile. Never fails.
+     */
+    Future<CachedResponse> findFallback(CachedResponse before) {
         return context.callBlocking(() -> context.responseStore().find(request))
                 .map(match -> {
                     context.bodyMemoryBudget().release(match.reservedBytes());
                     CachedResponse current = match.usable(request);
-                    return current != null && current.born() == stored.born();
+                    if (current == null || current.born() < before.born()) {
+                        return null;
+                    }
+                    if (current.born() == before.born()) {
+                        return before;
+                    }
+                    return mayServe(current) ? current : null;
                 })
-                .otherwise(unreadable -> !request.cacheRule().origin().pending().isActive());
+                .otherwise(unreadable -> request.cacheRule().origin().pending().isActive() ? null : before);
+    }
+
+    /** Returns whether a response may be served in place of the app's error. */
+    boolean mayServe(CachedResponse response) {
+        return Freshness.mayServeOnError(
+                response, request.cacheRule().policy(), request.requestCacheControl(), context.now());
     }
 
     void count(CachedResponse served) {
