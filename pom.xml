@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.redtier</groupId>
   <artifactId>redtier-parent</artifactId>
-  <version>1.4.0-SNAPSHOT</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Redtier</name>
   <description>A managed Redis caching tier for Kubernetes</description>

@@ -15,7 +15,7 @@ spec:
           secret: {secretName: deployment-hello-redtier-binding, optional: true}
       initContainers:
         - name: redtier
-          image: docker.io/redtier/sidecar:1.4.0-SNAPSHOT
+          image: docker.io/redtier/sidecar:2.0.0-SNAPSHOT
           restartPolicy: Always                                 # a native sidecar: starts before the app and ends after it
           env:
             - {name: REDTIER_LISTEN_PORT, value: "15080"}       # where clients connect

@@ -1,6 +1,6 @@
 # The image of the operator. From the project's root:
 #
-#   docker build -f operator/Dockerfile -t redtier/operator:1.4.0-SNAPSHOT .
+#   docker build -f operator/Dockerfile -t redtier/operator:2.0.0-SNAPSHOT .
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 

@@ -1,6 +1,6 @@
 # The image of kubectl redtier, for check and render in CI and in Compose. It contains no kubectl. From the project's root:
 #
-#   docker build -f plugin/Dockerfile -t redtier/plugin:1.4.0-SNAPSHOT .
+#   docker build -f plugin/Dockerfile -t redtier/plugin:2.0.0-SNAPSHOT .
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 

@@ -1,6 +1,6 @@
 # The image of the sample shop. From the project's root:
 #
-#   docker build -f sample-app/Dockerfile -t redtier/sample-app:1.4.0-SNAPSHOT .
+#   docker build -f sample-app/Dockerfile -t redtier/sample-app:2.0.0-SNAPSHOT .
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 

@@ -1,6 +1,6 @@
 # The image of the sidecar and the other programs that the operator deploys. From the project's root:
 #
-#   docker build -f sidecar-image/Dockerfile -t redtier/sidecar:1.4.0-SNAPSHOT .
+#   docker build -f sidecar-image/Dockerfile -t redtier/sidecar:2.0.0-SNAPSHOT .
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 

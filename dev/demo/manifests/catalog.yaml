@@ -29,7 +29,7 @@ spec:
       terminationGracePeriodSeconds: 40
       containers:
         - name: catalog
-          image: redtier/sample-app:1.4.0-SNAPSHOT
+          image: redtier/sample-app:2.0.0-SNAPSHOT
           env:
             # By the pooling proxy, which keeps no prepared statements; migrations need a connection to themselves.
             - {name: DB_URL, value: "jdbc:postgresql://pgbouncer.shop.svc:6432/shop?prepareThreshold=0"}

@@ -21,7 +21,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: mailer
-          image: redtier/sample-app:1.4.0-SNAPSHOT
+          image: redtier/sample-app:2.0.0-SNAPSHOT
           env:
             - {name: SMTP_HOST, value: mail.shop.svc}
             - {name: SMTP_PORT, value: "2525"}

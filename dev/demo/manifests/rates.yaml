@@ -30,7 +30,7 @@ spec:
       terminationGracePeriodSeconds: 5
       containers:
         - name: rates
-          image: redtier/sample-app:1.4.0-SNAPSHOT
+          image: redtier/sample-app:2.0.0-SNAPSHOT
           env:
             - {name: PROGRAM, value: rates}
             - {name: JAVA_TOOL_OPTIONS, value: "-Xmx24m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xss512k"}

@@ -17,7 +17,7 @@
 {{- $api := or .api .jobQueues -}}
 {{- $proxy := or .port (not $api) -}}
 - name: redtier
-  image: {{ .image | default "docker.io/redtier/sidecar:1.4.0-SNAPSHOT" }}
+  image: {{ .image | default "docker.io/redtier/sidecar:2.0.0-SNAPSHOT" }}
   restartPolicy: Always
   env:
     {{- if $proxy }}

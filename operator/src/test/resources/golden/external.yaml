@@ -797,7 +797,7 @@ spec:
             node\":true,\"sentinel\":false}]}"
         - name: "REDTIER_LOG_FORMAT"
           value: "Text"
-        image: "docker.io/redtier/sidecar:1.4.0-SNAPSHOT"
+        image: "docker.io/redtier/sidecar:2.0.0-SNAPSHOT"
         name: "gateway"
         ports:
         - containerPort: 6379

@@ -37,7 +37,7 @@ spec:
       value: "15901"
     - name: "REDTIER_QUIET_TOKEN"
       value: "a-random-text-of-your-own"
-    image: "docker.io/redtier/sidecar:1.4.0-SNAPSHOT"
+    image: "docker.io/redtier/sidecar:2.0.0-SNAPSHOT"
     livenessProbe:
       failureThreshold: 6
       httpGet:

@@ -47,7 +47,7 @@ spec:
       value: "da4bd4bf5f4375afc3001e7d5eb85e2a"
     - name: "REDTIER_GRACE_PERIOD"
       value: "30s"
-    image: "docker.io/redtier/sidecar:1.4.0-SNAPSHOT"
+    image: "docker.io/redtier/sidecar:2.0.0-SNAPSHOT"
     lifecycle:
       preStop:
         httpGet:

@@ -22,7 +22,7 @@ class PublishedJarIT {
     @Test
     void theClassesOfOtherLibrariesHaveNamesOfTheirOwn() throws IOException {
         try (JarFile jar = new JarFile(
-                Path.of("target", "redtier-runtime-1.4.0-SNAPSHOT.jar").toFile())) {
+                Path.of("target", "redtier-runtime-2.0.0-SNAPSHOT.jar").toFile())) {
             assertThat(jar.stream().map(Object::toString).filter(name -> name.endsWith(".class")))
                     .contains("io/redtier/runtime/shaded/redis/clients/jedis/RedisClient.class")
                     .allMatch(name -> name.startsWith("io/redtier/runtime/"));

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 record LocalRepository(Path folder) {
 
-    static final String VERSION = "1.4.0-SNAPSHOT";
+    static final String VERSION = "2.0.0-SNAPSHOT";
 
     /** Adds the libraries that the apps of docs/add-redtier.md need. */
     void addLibraries() throws IOException {

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface ImageSettings {
 
-    @WithDefault("docker.io/redtier/sidecar:1.4.0-SNAPSHOT")
+    @WithDefault("docker.io/redtier/sidecar:2.0.0-SNAPSHOT")
     String image();
 
     /** The image pull Secrets, separated by commas. They must exist in each namespace that runs the image. */
