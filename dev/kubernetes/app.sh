@@ -51,6 +51,13 @@ YAML
   did "the app is ready" k rollout status deployment/web --timeout 5m
 }
 
+# restart_app: replaces the app's pod, which gets the sidecar of the installed operator.
+restart_app() {
+  k delete pods --selector app=web >/dev/null
+  did "the app is ready again" k rollout status deployment/web --timeout 5m
+  expect_soon "the version of the sidecar" "$(product_version)" sidecar_version
+}
+
 sidecar_version() { k get pods --selector app=web --output 'jsonpath={.items[*].spec.initContainers[0].image}' | sed 's/.*://'; }
 
 # statuses USER COUNT: sends requests through the Service and counts the status codes, as in "200=5 429=3".

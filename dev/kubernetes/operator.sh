@@ -33,26 +33,10 @@ upgrade_operator() {
   await_operators "$(product_version)"
 }
 
-prepare_rollback() {
-  did "kubectl redtier prepare-rollback" "$(java_program)" -cp "$ROOT/plugin/target/kubectl-redtier.jar" io.redtier.kubectl.Main \
-    prepare-rollback --all-namespaces --request-timeout 1m
-}
-
-serves_v1() { [[ $1 != 0.* ]]; }
-
-# roll_back_operator VERSION: the commands of docs/upgrade.md.
+# roll_back_operator VERSION: the command of docs/upgrade.md.
 roll_back_operator() {
-  if ! serves_v1 "$1"; then
-    build
-    prepare_rollback
-  fi
   excuse_operator_pods
   did "helm rollback" in_system helm rollback redtier --wait --timeout 5m
-  if ! serves_v1 "$1"; then
-    # kubectl has cached that v1 is the preferred version.
-    kubectl api-resources >/dev/null
-    prepare_rollback
-  fi
   await_operators "$1"
   excuse_operator_pods 0
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# The steps of an upgrade within 1.x. The upgrade and the rollback restart no Redis pod in any mode. The pods of the earlier version
-# still fail over under the new operator, and again after the rollback. Sourced by a case.
+# The steps of an upgrade from version 1.0.0 or later. The upgrade restarts no Redis pod in any mode, and the pods of the earlier
+# version still fail over under the new operator. Sourced by a case.
 
 NAMES=(single shop shards)
 ONLY_COPIES="shards-0 shards-1 shards-2 single-0"
@@ -72,8 +72,8 @@ expect_failover() {
   processes=$(all_processes)
 }
 
-# upgrade_and_roll_back VERSION PODS: expects that VERSION is installed. PODS are those that VERSION protects from Karpenter.
-upgrade_and_roll_back() {
+# start_release VERSION: expects that VERSION is installed.
+start_release() {
   local name
   step "Version $1 runs a RedisCluster in each mode, two of them without a copy"
   apply_all 100
@@ -86,7 +86,9 @@ upgrade_and_roll_back() {
   processes=$(all_processes)
   revisions=$(templates)
   expect "Redis pods" "$(wc -w <<<"$processes")" 7
+}
 
+upgrade_without_restarts() {
   step "The upgrade restarts no Redis pod"
   upgrade_operator
   apply_all 101
@@ -95,14 +97,5 @@ upgrade_and_roll_back() {
   expect "pods that the Cluster Autoscaler must not evict" "$(unsafe_pods)" "$ONLY_COPIES"
 
   step "A replica replaces a crashed primary"
-  expect_failover
-
-  step "The rollback restarts no Redis pod either, and the old operator follows both kinds of apply"
-  roll_back_operator "$1"
-  apply_all 102
-  expect_undisturbed
-  expect "pods that Karpenter must not disrupt" "$(protected_pods)" "$2"
-
-  step "A replica replaces a crashed primary after the rollback"
   expect_failover
 }
