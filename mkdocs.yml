@@ -138,7 +138,6 @@ hooks:
   - dev/site/hooks/github_markdown.py
   - dev/site/hooks/repository_links.py
   - dev/site/hooks/extra_files.py
-  - dev/site/hooks/redirects.py
 
 theme:
   name: material

@@ -2,7 +2,7 @@
 # ./redtier bench --record and ./redtier bench tables. Sourced; expects ROOT, STATE, tools.sh, build.sh, cluster.sh and bench.sh.
 
 bench_command() {
-  local options=() record='' runs='' from=''
+  local options=() record='' runs=''
   mkdir -p "$STATE"
   if [ "${1:-}" = tables ]; then
     [ $# -eq 1 ] || usage_error "bench tables takes no options"
@@ -17,21 +17,12 @@ bench_command() {
         runs=$2
         shift
         ;;
-      # The options of version 0.3.0. The pages with tables are fixed, so the file of --page is not used.
-      --page | --from)
-        [ $# -gt 1 ] || usage_error "bench: $1 needs a file"
-        record=yes
-        [ "$1" = --page ] || from=$2
-        shift
-        ;;
       *) options+=("$1") ;;
     esac
     shift
   done
   case ${options[0]:-} in network | fleet | capacity) select_recommended_versions ;; esac
-  if [ -n "$from" ]; then
-    publish_results --name library --command "./redtier bench" --commit unknown --machine "machine unknown" "$from"
-  elif [ -n "$record" ]; then
+  if [ -n "$record" ]; then
     record_bench "${runs:-1}" "${options[@]}"
   else
     [ -z "$runs" ] || usage_error "bench: --runs needs --record"

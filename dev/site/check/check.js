@@ -18,14 +18,6 @@ const SEARCHES = {
   restore: "backup.html",
   IPv6: "networking.html",
 };
-// Former addresses, and where the browser must arrive.
-const REDIRECTS = {
-  "quotas.html": "resources.html",
-  "quotas.html#rbac": "resources.html#rbac",
-  "quotas.html#memory-headroom": "memory-usage.html#memory-limit",
-  "upgrade.html#from-030": "upgrade-notes.html#from-030",
-  "resilience.html#results": "test-results.html#results",
-};
 const SAMPLE_PAGES = ["index.html", "api-rediscluster.html", "performance.html", "javadoc/index.html"];
 // GitHub Pages serves a project's site below a path.
 const PREFIX = "/redtier/";
@@ -89,12 +81,6 @@ async function checkSearch(page, device, term, expected) {
   await screenshot(page, device, `search-${term}`);
 }
 
-async function checkRedirect(page, device, former, expected) {
-  await page.goto(former, {waitUntil: "commit"});
-  const arrived = await page.waitForURL(url => url.href.endsWith(PREFIX + expected)).then(() => true, () => false);
-  report(arrived, `${device}: ${former} leads to ${expected}`);
-}
-
 async function checkDevice(browser, device, baseURL) {
   const context = await browser.newContext({...DEVICES[device], baseURL, reducedMotion: "reduce"});
   context.setDefaultTimeout(60_000);
@@ -126,8 +112,6 @@ async function checkDevice(browser, device, baseURL) {
     if (!name.startsWith("javadoc/")) await checkWidth(page, device, name);
     await screenshot(page, device, name);
   }
-
-  for (const [former, expected] of Object.entries(REDIRECTS)) await checkRedirect(page, device, former, expected);
 
   await page.goto("index.html");
   await page.click(DEVICES[device].isMobile ? '.md-header__button[for="__search"]' : ".md-search__input");
