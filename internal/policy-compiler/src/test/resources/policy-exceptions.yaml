@@ -59,14 +59,12 @@
 - fields: [caches/suspended]
   schema:
     default: false
-    description: Whether the cache is suspended, so that every read calls the loader. Library versions before 0.2.0 ignore
-      this field, so the operator also sets the other fields to values with which those versions cache nothing.
+    description: Whether the cache is suspended, so that every read calls the loader.
   property: {description: Whether reads bypass the cache.}
 - fields: [caches/overBudget]
   schema:
     description: Present while the namespace exceeds its memory budget. The cache then stores no new values, but still
-      serves and invalidates cached values. Versions before 0.3.0 ignore this field, so the operator also lowers
-      storage.maxValueSize, except with strategy WriteBehind.
+      serves and invalidates cached values.
 - fields: [caches/overBudget/maxValueSize]
   schema: {default: 1Mi, description: The storage.maxValueSize of the policy.}
 - fields: [limits/mode]

@@ -3,7 +3,6 @@ package io.redtier.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redtier.runtime.document.Features;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Limits with excluded paths, with statuses, and for checks by name. */
@@ -156,14 +154,6 @@ class CountedRequestsIT {
             request.responded(status);
         }
         request.finish().toCompletableFuture().join();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"notPaths, ['/a']", "statuses, [401]", "byNameOnly, true"})
-    void eachFieldRequiresAFeatureOfTheInstance(String field, String value) {
-        assertThat(Features.of(Documents.limits("{'a': {" + FIVE + ", 'when': {'" + field + "': " + value + "}}}")
-                        .get("a")))
-                .containsExactly(field);
     }
 
     @ParameterizedTest

@@ -54,13 +54,16 @@ class OverBudgetCacheIT {
         }
     }
 
-    /** Versions before 0.3.0 read only the lowered size. */
     @Test
-    void theLoweredSizeAloneHasTheSameEffect() {
-        assertThat(OverBudget.mark(entry(HOUR), true).storage().maxValueSize()).isEqualTo(1);
-        try (Redtier over = Instances.withProducts(REDIS.server(), HOUR + ", \"storage\": {\"maxValueSize\": \"1\"}")) {
-            assertStoresNothing(over, HOUR);
-        }
+    void aStoredDocumentWithALoweredSizeGetsTheSizeOfThePolicyBack() {
+        CacheEntry stored =
+                entry(HOUR + ", \"storage\": {\"maxValueSize\": \"1\"}, \"overBudget\": {\"maxValueSize\": \"2Mi\"}");
+        CacheEntry policy = entry(HOUR + ", \"storage\": {\"maxValueSize\": \"2Mi\"}");
+
+        assertThat(OverBudget.mark(stored, false)).isEqualTo(policy);
+        assertThat(OverBudget.mark(stored, true))
+                .isEqualTo(
+                        policy.toBuilder().overBudget(new OverBudget(2 << 20)).build());
     }
 
     private void assertStoresNothing(Redtier over, String fields) {

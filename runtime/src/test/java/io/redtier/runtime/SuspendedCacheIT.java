@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An instance whose document suspends a cache, beside one with the previous document. */
 @Timeout(180)
 class SuspendedCacheIT {
-    private static final String SUSPENDED = "\"ttl\": \"1ms\", \"suspended\": true";
+    private static final String SUSPENDED = "\"ttl\": \"1h\", \"suspended\": true";
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();

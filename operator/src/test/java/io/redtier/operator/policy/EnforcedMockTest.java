@@ -110,13 +110,10 @@ class EnforcedMockTest {
                 Features.SUPPORTED,
                 Map.of());
         try (Jedis redis = world.redis().connect()) {
-            redis.hset(
-                    KeySchema.reportsKey(document.workload()),
-                    Map.of("new", current.write(), "old", reportJson("old", document, null)));
+            redis.hset(KeySchema.reportsKey(document.workload()), Map.of("new", current.write()));
         }
 
-        assertThat(world.condition(namespace, "catalog", "Enforced", "InstancesTooOld"))
-                .contains("of old:", "spec.caches.products (loadLimit)");
+        world.condition(namespace, "catalog", "Enforced", "Enforced");
         CacheStatus cache = world.client()
                 .resources(CachePolicy.class)
                 .inNamespace(namespace)
@@ -235,7 +232,7 @@ class EnforcedMockTest {
     }
 
     private static String reportJson(String instance, PolicyDocument document, String error) {
-        InstanceReport report = new InstanceReport(
+        InstanceReport report = CurrentReports.of(
                 instance,
                 document.generation(),
                 document.revision(),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.protocol.InfoReply;
@@ -85,7 +84,8 @@ class EvictionMockTest {
         redis.hset(
                 reports,
                 "a",
-                new InstanceReport("a", old.generation(), old.revision(), null, Map.of(), Map.of()).write());
+                CurrentReports.of("a", old.generation(), old.revision(), null, Map.of(), Map.of())
+                        .write());
         redis.set(namespace + ":carts:warm-up", "x".repeat(100_000));
 
         world.restartOperator(() -> {

@@ -77,14 +77,15 @@ class IdentityMockTest {
         policy(namespace, "jwksUrl: 'https://login.example.com/keys'", "{from: Claim, name: sub}");
         PolicyDocument document = world.published(namespace);
 
-        report("api-old", document, Set.of(), Map.of());
+        report("api-old", document, Set.of("jwt", "secretKeys", "recording"), Map.of());
         report("api-new", document, Features.SUPPORTED, Map.of(ISSUER, "the response has status 404"));
 
         assertThat(condition(namespace, "IssuerKeysUnavailable", "KeysNotLoaded"))
                 .startsWith("api-new cannot load the keys of " + ISSUER + ": the response has status 404");
         assertThat(condition(namespace, "Enforced", "InstancesTooOld"))
                 .isEqualTo(
-                        "upgrade the Redtier library or sidecar of api-old: too old to apply spec.limits.per-user (jwt)");
+                        "the Redtier library or sidecar of api-old is older than 1.4.0, and may ignore or misapply this"
+                                + " policy; upgrade the library, or restart the pods to get the current sidecar");
         world.event(namespace, "api", "InstancesTooOld", "api-old");
 
         report("api-old", document, Features.SUPPORTED, Map.of());

@@ -18,8 +18,6 @@ import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.document.ClusterEntry;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.io.IOException;
@@ -38,7 +36,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.Jedis;
 
 /** The status of queues and the annotation {@code redtier.io/queue}, with a library that uses the same Redis. */
 @ExtendWith(PolicyWorldExtension.class)
@@ -217,26 +214,14 @@ class QueueMonitorMockTest {
     }
 
     @Test
-    void namesTheInstancesThatAreTooOldForAPause() throws IOException {
+    void publishesAndShowsAPause() throws IOException {
         start("pause", 10_000);
         world.edit(policy(), policy -> policy.getSpec().getQueues().get("mails").setPaused(true));
         world.eventually("the pause is published", () -> assertThat(
                         world.document(namespace).queues().get("mails").paused())
                 .isTrue());
-        PolicyDocument document = world.published(namespace);
-        try (Jedis redis = world.redis().connect()) {
-            redis.hset(
-                    KeySchema.reportsKey(document.workload()),
-                    "1",
-                    new InstanceReport("old-0", document.generation(), document.revision(), null, Map.of(), Map.of())
-                            .write());
-        }
-
-        assertThat(world.condition(namespace, "mail", "Enforced", "InstancesTooOld"))
-                .contains("old-0", "spec.queues.mails (paused)");
-        awaitStatus(status -> assertThat(status.getQueues())
-                .extracting("paused", "instancesIgnoringPause")
-                .containsExactly(tuple(true, List.of("old-0"))));
+        awaitStatus(
+                status -> assertThat(status.getQueues()).extracting("paused").containsExactly(true));
     }
 
     private void kill(int count) {

@@ -112,7 +112,7 @@ class ReadyPodsMockTest {
             PolicyDocument document = PolicyDocuments.read(
                     redis.get(KeySchema.policyKey(workload)).getBytes(StandardCharsets.UTF_8));
             InstanceReport report =
-                    new InstanceReport(pod, document.generation(), document.revision(), null, Map.of(), Map.of());
+                    CurrentReports.of(pod, document.generation(), document.revision(), null, Map.of(), Map.of());
             redis.hset(KeySchema.reportsKey(workload), pod, report.write());
         }
     }

@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.compiler.routes.RateLimitService;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
+import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
@@ -138,12 +138,14 @@ record RouteObjects(PolicyWorld world, String namespace) {
                 limits,
                 Set.of(),
                 List.of(),
-                Map.of());
+                Map.of(),
+                calls,
+                Features.SUPPORTED,
+                Map.of(),
+                List.of(),
+                List.of());
         try (Jedis redis = world.redis().connect()) {
-            redis.hset(
-                    KeySchema.reportsKey(document.workload()),
-                    "one",
-                    report.write().replaceFirst("}$", ",\"gateway\":" + Serialization.asJson(calls) + "}"));
+            redis.hset(KeySchema.reportsKey(document.workload()), "one", report.write());
         }
     }
 }

@@ -14,7 +14,6 @@ import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -124,7 +123,8 @@ class TenantMarkersMockTest {
             redis.hset(
                     KeySchema.reportsKey(document.workload()),
                     MARKER,
-                    new InstanceReport(MARKER, 1, MARKER, MARKER, Map.of("cache-" + MARKER, counts), Map.of()).write());
+                    CurrentReports.of(MARKER, 1, MARKER, MARKER, Map.of("cache-" + MARKER, counts), Map.of())
+                            .write());
         }
     }
 

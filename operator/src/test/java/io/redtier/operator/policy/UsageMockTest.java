@@ -46,7 +46,7 @@ class UsageMockTest {
         world.objects().cachePolicy(namespace, "curious", REDIS, "used:products:", "caches: {other: {ttl: 1h}}");
         world.condition(namespace, "curious", "Accepted", "Conflicted");
         CacheCounts counts = new CacheCounts(5, 4, 4, 0, 0, Map.of("hot\n", 9L));
-        InstanceReport report = new InstanceReport(
+        InstanceReport report = CurrentReports.of(
                 "a", document.generation(), document.revision(), null, Map.of("products", counts), Map.of());
         try (Jedis redis = world.redis().connect()) {
             redis.hset(KeySchema.reportsKey(document.workload()), "a", report.write());
@@ -94,9 +94,6 @@ class UsageMockTest {
         world.eventually("the cache stores nothing", () -> {
             var cache = world.inRedis(namespace).caches().get("products");
             assertThat(cache.overBudget()).isNotNull();
-            assertThat(cache.storage().maxValueSize())
-                    .as("for versions before 0.3.0")
-                    .isEqualTo(1);
         });
 
         world.edit(

@@ -107,15 +107,17 @@ final class DocumentDecoder {
                         move.integer("closedAt", 0L, 0, Long.MAX_VALUE)));
     }
 
-    /** An extended limit replaces its placeholder, unless it requires a feature of a later version. */
+    /**
+     * Reads the limits. A stored document can have a limit in {@code extendedLimits}, and only a placeholder that never
+     * rejects in {@code limits}. The extended limit replaces its placeholder, unless it requires an unknown feature.
+     */
     private Map<String, LimitEntry> limits(DocumentNode root, Pattern names) {
         Map<String, LimitEntry> limits = root.entries("limits", names, NAME_RULE, (name, node) -> limit(node));
-        root.entries(ExtendedLimits.SECTION, names, NAME_RULE, (name, node) -> node)
-                .forEach((name, node) -> {
-                    if (Features.SUPPORTED.containsAll(node.texts(ExtendedLimits.REQUIRES))) {
-                        limits.put(name, limit(node));
-                    }
-                });
+        root.entries("extendedLimits", names, NAME_RULE, (name, node) -> node).forEach((name, node) -> {
+            if (Features.SUPPORTED.containsAll(node.texts("requires"))) {
+                limits.put(name, limit(node));
+            }
+        });
         return limits;
     }
 

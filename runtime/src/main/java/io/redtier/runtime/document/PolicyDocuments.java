@@ -55,15 +55,13 @@ public final class PolicyDocuments {
     }
 
     /**
-     * Writes a document as JSON on one line, fields in the order of the model. Limits that use {@link Features} are
-     * written where older versions do not apply them.
+     * Writes a document as JSON on one line, fields in the order of the model.
      *
      * @throws InvalidDocumentException if reading the result would fail
      */
     public static byte[] write(PolicyDocument document) {
         ObjectNode tree = JSON.valueToTree(document);
         read(tree);
-        ExtendedLimits.separate(document, tree);
         return bytes(JSON, tree);
     }
 

@@ -49,13 +49,12 @@ class CountingFieldsTest {
     }
 
     @Test
-    void aLimitWithReservationStaysWhereOlderInstancesApplyIt() {
+    void aReservationHasADefaultAndIsWritten() {
         Map<String, LimitEntry> limits = Documents.limits("{'l': {" + FIXED + ", 'reservation': {}}}");
         assertThat(limits.get("l").reservation().percent()).isEqualTo(5);
         assertThat(PolicyDocuments.write(Documents.document(Documents.standalone("127.0.0.1:1"), limits)))
                 .asString(StandardCharsets.UTF_8)
-                .contains("reservation")
-                .doesNotContain(ExtendedLimits.SECTION);
+                .contains("reservation");
     }
 
     @Test
@@ -100,6 +99,5 @@ class CountingFieldsTest {
                 .get("api");
         assertThat(limit.plans().rates()).extracting(LimitPlans.Plan::limit).containsExactly(100L, 1000L);
         assertThat(limit.overrides().get(0).subjects()).containsExactly("acme", "globex");
-        assertThat(Features.of(limit)).containsExactly(Features.CALENDAR, Features.PLANS);
     }
 }

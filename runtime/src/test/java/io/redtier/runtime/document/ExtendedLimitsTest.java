@@ -7,69 +7,76 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.limit.LimitPreview;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Limits with features that older readers do not know. */
+/** Stored documents that have limits in {@code extendedLimits}, and placeholders for them in {@code limits}. */
 class ExtendedLimitsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final PolicyDocument DOCUMENT = PolicyDocuments.read("""
-            {"schemaVersion": 1, "generation": 1,
-             "workload": {"namespace": "shop", "kind": "Deployment", "name": "api"},
-             "clusters": {"shop/shop": {"mode": "Standalone", "endpoints": ["shop:6379"]}},
-             "limits": {
-               "plain": {"cluster": "shop/shop", "keyPrefix": "rl:plain:", "algorithm": "FixedWindow",
-                         "rate": {"limit": 5, "window": "1m"}, "key": [{"from": "ClientIp"}]},
-               "per-key": {"cluster": "shop/shop", "keyPrefix": "rl:per-key:", "algorithm": "FixedWindow",
-                           "rate": {"limit": 5, "window": "1m"}, "onRedisFailure": "Deny",
-                           "key": [{"from": "Header", "name": "X-API-Key", "secret": true}]}}}
-            """.getBytes(StandardCharsets.UTF_8));
 
     @Test
-    void readsWhatItWrote() {
-        assertThat(PolicyDocuments.read(PolicyDocuments.write(DOCUMENT))).isEqualTo(DOCUMENT);
+    void aStoredDocumentAppliesItsLimitsAndNotTheirPlaceholders() throws IOException {
+        PolicyDocument document = read(stored());
+
+        assertThat(document.limits())
+                .containsOnlyKeys("plain", "per-key", "monthly", "exports", "logins")
+                .allSatisfy((name, limit) -> assertThat(limit.mode()).isEqualTo(LimitEntry.Mode.Enforce));
+        assertThat(document.limits().get("per-key").key().get(0).secret()).isTrue();
+        assertThat(applied(document)).contains("plain", "per-key", "logins");
+        assertThat(PolicyDocuments.revisionOf(document))
+                .as("the revision of the content that was written")
+                .isEqualTo(document.revision());
     }
 
     @Test
-    void keepsNewFieldsOutOfTheSectionThatOlderVersionsRead() throws IOException {
-        ObjectNode tree = written();
+    void writesEveryLimitToLimitsWithTheSameContent() throws IOException {
+        PolicyDocument document = read(stored());
 
-        assertThat(tree.get("limits").toString())
-                .doesNotContain("secret", "jwt", "claims", "authenticated", "X-API-Key");
-        assertThat(tree.get("extendedLimits").fieldNames()).toIterable().containsExactly("per-key");
-        assertThat(tree.at("/extendedLimits/per-key/requires").toString()).isEqualTo("[\"secretKeys\"]");
-    }
+        byte[] written = PolicyDocuments.write(document);
 
-    @Test
-    void aReaderThatIgnoresTheSectionAppliesOnlyThePlainLimit() throws IOException {
-        assertAppliesOnlyThePlainLimit(written().without("extendedLimits"));
+        assertThat(written).asString(StandardCharsets.UTF_8).doesNotContain("extendedLimits", "Shadow");
+        assertThat(PolicyDocuments.read(written)).isEqualTo(document);
     }
 
     @Test
     void skipsALimitThatRequiresAFeatureOfALaterVersion() throws IOException {
-        ObjectNode tree = written();
+        ObjectNode tree = stored();
         ObjectNode limit = tree.withObject("/extendedLimits/per-key").put("algorithm", "NotInventedYet");
         limit.withArray("requires").add("notInventedYet");
 
-        assertAppliesOnlyThePlainLimit(tree);
+        assertThat(applied(read(tree))).contains("plain", "logins").doesNotContain("per-key");
     }
 
-    private static ObjectNode written() throws IOException {
-        return (ObjectNode) JSON.readTree(PolicyDocuments.write(DOCUMENT));
+    /** An operator of version 1.4.0 also compares these names with the reports. */
+    @Test
+    void supportsEveryFeatureOfTheStoredFormats() {
+        String names = "byNameOnly calendar concurrency identityHeaders ignoreQueryParameters ignoreReloads jwt"
+                + " loadLimit maxDeadLetters notPaths paused plans purgeOnOverflow queueRate recording responseCost"
+                + " secretKeys staleIfError statuses tags";
+
+        assertThat(Features.SUPPORTED).contains(names.split(" "));
     }
 
-    private static void assertAppliesOnlyThePlainLimit(ObjectNode tree) throws IOException {
-        PolicyDocument read = PolicyDocuments.read(JSON.writeValueAsBytes(tree));
+    private static ObjectNode stored() throws IOException {
+        try (InputStream json = ExtendedLimitsTest.class.getResourceAsStream("written-by-1.4.0.json")) {
+            return (ObjectNode) JSON.readTree(json);
+        }
+    }
+
+    private static PolicyDocument read(ObjectNode tree) throws IOException {
+        return PolicyDocuments.read(JSON.writeValueAsBytes(tree));
+    }
+
+    private static List<String> applied(PolicyDocument document) {
         RequestAttributes request = RequestAttributes.builder()
                 .method("GET")
                 .path("/")
                 .header("X-API-Key", "k")
                 .build();
-
-        assertThat(LimitPreview.of(read, request))
-                .extracting(LimitPreview::limit)
-                .containsExactly("plain");
-        assertThat(read.limits().get("plain")).isEqualTo(DOCUMENT.limits().get("plain"));
-        assertThat(read.limits().get("per-key").mode()).isEqualTo(LimitEntry.Mode.Shadow);
+        return LimitPreview.of(document, request).stream()
+                .map(LimitPreview::limit)
+                .toList();
     }
 }

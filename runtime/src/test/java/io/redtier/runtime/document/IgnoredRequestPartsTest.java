@@ -21,14 +21,14 @@ class IgnoredRequestPartsTest {
     }
 
     @Test
-    void theFieldsAreWrittenAndAreFeatures() {
+    void theFieldsAreWritten() {
         CacheEntry cache = PolicyDocuments.read(
                         written(", \"ignoreQueryParameters\": [\"utm_*\", \"fbclid\"], \"ignoreReloads\": true"))
                 .caches()
                 .get("products");
 
         assertThat(cache.http().ignoreQueryParameters()).containsExactly("utm_*", "fbclid");
-        assertThat(Features.of(cache)).containsExactly("ignoreQueryParameters", "ignoreReloads");
+        assertThat(cache.http().ignoreReloads()).isTrue();
     }
 
     @ParameterizedTest

@@ -18,7 +18,6 @@ class LoadLimitTest {
     void aDocumentWithoutTheFieldHasNoLimitAndKeepsItsForm() {
         PolicyDocument document = document("");
         assertThat(document.caches().get("products").loadLimit()).isNull();
-        assertThat(Features.of(document.caches().get("products"))).isEmpty();
         assertThat(new String(PolicyDocuments.write(document), StandardCharsets.UTF_8))
                 .doesNotContain("loadLimit");
     }
@@ -30,7 +29,6 @@ class LoadLimitTest {
                 .caches()
                 .get("products");
         assertThat(cache.toBuilder().build().loadLimit()).isEqualTo(new LoadLimit(7, 1000, Duration.ofSeconds(5)));
-        assertThat(Features.of(cache)).containsExactly("loadLimit");
     }
 
     @Test

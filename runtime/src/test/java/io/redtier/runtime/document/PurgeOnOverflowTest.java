@@ -18,9 +18,10 @@ class PurgeOnOverflowTest {
     }
 
     @Test
-    void theFieldIsWrittenAndIsAFeature() {
+    void theFieldIsWritten() {
         PolicyDocument document = PolicyDocuments.read(written("{\"purgeOnOverflow\": true}"));
 
-        assertThat(Features.of(document.caches().get("products"))).containsExactly("purgeOnOverflow");
+        assertThat(document.caches().get("products").onRedisFailure().purgeOnOverflow())
+                .isTrue();
     }
 }

@@ -23,11 +23,10 @@ class QueueEntryTest {
         QueueEntry queue = Documents.queue(1, Duration.ofSeconds(30));
 
         assertThat(json(queue)).contains("\"keepCompleted\":\"1h\"}");
-        assertThat(Features.of(queue)).isEmpty();
     }
 
     @Test
-    void otherValuesAreWrittenAndNeedFeatures() {
+    void otherValuesAreWritten() {
         String json = json(Documents.queue(1, Duration.ofSeconds(30)))
                 .replace("\"keepCompleted\"", "\"maxDeadLetters\":5,\"paused\":true,\"keepCompleted\"");
         QueueEntry queue = PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8))
@@ -35,7 +34,6 @@ class QueueEntryTest {
                 .get("mails");
 
         assertThat(json(queue)).contains("\"maxDeadLetters\":5,\"paused\":true");
-        assertThat(Features.of(queue)).containsExactly("maxDeadLetters", "paused");
     }
 
     private static QueueEntry withRate(int limit, String window) {
@@ -54,7 +52,6 @@ class QueueEntryTest {
 
         assertThat(queue.rate().burst()).isEqualTo(burst);
         assertThat(queue.rate().millisPerBurst()).isEqualTo(millis);
-        assertThat(Features.of(queue)).containsExactly("queueRate");
     }
 
     @Test

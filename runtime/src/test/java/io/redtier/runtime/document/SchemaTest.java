@@ -45,8 +45,7 @@ class SchemaTest {
     void hasTheFieldsAndConstantsOfTheRecords() throws IOException {
         JsonNode schema = schema();
         // The model has these limits in "limits".
-        assertThat(schema.withObject("/properties").remove(ExtendedLimits.SECTION))
-                .isNotNull();
+        assertThat(schema.withObject("/properties").remove("extendedLimits")).isNotNull();
         compare(PolicyDocument.class, schema);
         for (Map.Entry<Class<?>, String> definition : DEFINITIONS.entrySet()) {
             compare(definition.getKey(), schema.at(definition.getValue()));

@@ -73,11 +73,6 @@ public final class Report {
 
     private static List<String> notes(PolicyPart part, Collection<Traffic> traffic) {
         List<String> notes = new ArrayList<>();
-        String tooOld = names(traffic, Traffic::tooOld);
-        if (!tooOld.isEmpty()) {
-            notes.add("These instances are too old to record; upgrade their library or sidecar to 1.1.0: " + tooOld
-                    + ".");
-        }
         String missing = names(traffic, Traffic::missing);
         if (!missing.isEmpty()) {
             notes.add(

@@ -12,16 +12,10 @@ import java.util.SortedSet;
 /**
  * What the instances have recorded on one Redis.
  *
- * @param tooOld  the names of the instances that cannot record
- * @param missing the names of the other instances whose events are missing
+ * @param missing the names of the instances whose events are missing
  */
 public record Traffic(
-        Instant start,
-        Duration duration,
-        List<Upload> uploads,
-        SortedSet<String> tooOld,
-        SortedSet<String> missing,
-        Evictions evictions) {
+        Instant start, Duration duration, List<Upload> uploads, SortedSet<String> missing, Evictions evictions) {
 
     /** Whether Redis has evicted keys during the recording. */
     public enum Evictions {
@@ -32,7 +26,7 @@ public record Traffic(
 
     /** Returns whether all events of the sample are present. */
     boolean isComplete() {
-        return tooOld.isEmpty() && missing.isEmpty() && !hasDropped() && !mayLackInstances();
+        return missing.isEmpty() && !hasDropped() && !mayLackInstances();
     }
 
     /** Returns whether instances may be missing that Redis no longer knows of. */

@@ -12,15 +12,11 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 
 /** A document of one policy's entries alone, built as JSON to be checked by the document's decoder. */
 final class PolicyFragment {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** The shortest that there is. */
-    private static final Duration GONE_AT_ONCE = Duration.ofMillis(1);
 
     private final PolicyId id;
     private final ObjectNode root = JSON.createObjectNode();
@@ -56,7 +52,6 @@ final class PolicyFragment {
     void limit(ObjectNode entry, String name, JsonNode policySpec) {
         entry.put("keyPrefix", KeySchema.limitPrefix(id.namespace(), id.name(), name));
         if (isSuspended(policySpec)) {
-            // Libraries of all versions know it.
             entry.put("mode", LimitEntry.Mode.Shadow.name());
         }
         inherit(entry, "jwt", policySpec.path("jwt"));
@@ -69,13 +64,12 @@ final class PolicyFragment {
     }
 
     /**
-     * A cache as the document has it while its policy is suspended. Libraries that know of suspension ask the loader at
-     * every read; the other fields make earlier ones keep nothing and wait for nobody. The cache stays in the document,
-     * since other data depends on it: changes that are written behind, and what the app keeps under the policy's prefix.
+     * Returns the entry of a cache whose policy is suspended: every read calls the loader, and waits for no other load.
+     * The cache stays in the document, because write-behind changes and the app's keys under the prefix depend on it.
      */
     static CacheEntry suspended(CacheEntry cache) {
         StampedeProtection protection = cache.stampedeProtection();
-        return CacheEntry.builder(cache.cluster(), cache.keyPrefix(), GONE_AT_ONCE)
+        return CacheEntry.builder(cache.cluster(), cache.keyPrefix(), cache.ttl())
                 .policy(cache.policy())
                 .strategy(cache.strategy() == Strategy.WriteBehind ? Strategy.WriteBehind : Strategy.CacheAside)
                 .stampedeProtection(new StampedeProtection(

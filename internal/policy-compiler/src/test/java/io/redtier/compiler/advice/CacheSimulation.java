@@ -131,7 +131,6 @@ final class CacheSimulation {
                 DURATION,
                 instances.stream().map(SimulatedInstance::upload).toList(),
                 new TreeSet<>(),
-                new TreeSet<>(),
                 Traffic.Evictions.NONE);
     }
 

@@ -71,8 +71,7 @@ class RateAdviceTest {
     }
 
     private static Traffic traffic(List<Upload> uploads) {
-        return new Traffic(
-                Instant.EPOCH, DURATION, uploads, new TreeSet<>(), new TreeSet<>(), Traffic.Evictions.UNKNOWN);
+        return new Traffic(Instant.EPOCH, DURATION, uploads, new TreeSet<>(), Traffic.Evictions.UNKNOWN);
     }
 
     private static LimitEntry limit(Algorithm algorithm, Rate rate) {

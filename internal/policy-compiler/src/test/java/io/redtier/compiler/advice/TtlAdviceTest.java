@@ -43,14 +43,8 @@ class TtlAdviceTest {
                 new PolicyPart(Map.of("c", cache), Map.of(), Map.of(), Map.of()), Map.of("shop/shop", traffic));
     }
 
-    private static Traffic with(Set<String> tooOld, Traffic.Evictions evictions) {
-        return new Traffic(
-                CORRECT.start(),
-                CORRECT.duration(),
-                CORRECT.uploads(),
-                new TreeSet<>(tooOld),
-                new TreeSet<>(),
-                evictions);
+    private static Traffic with(Set<String> missing, Traffic.Evictions evictions) {
+        return new Traffic(CORRECT.start(), CORRECT.duration(), CORRECT.uploads(), new TreeSet<>(missing), evictions);
     }
 
     @ParameterizedTest
@@ -125,13 +119,8 @@ class TtlAdviceTest {
 
     @Test
     void saysWhenRedisMayHaveLostInstances() {
-        Traffic none = new Traffic(
-                CORRECT.start(),
-                CORRECT.duration(),
-                List.of(),
-                new TreeSet<>(),
-                new TreeSet<>(),
-                Traffic.Evictions.NONE);
+        Traffic none =
+                new Traffic(CORRECT.start(), CORRECT.duration(), List.of(), new TreeSet<>(), Traffic.Evictions.NONE);
 
         assertThat(report(CACHE, none).getNotes()).first().asString().contains("No instance delivered events");
         assertThat(report(CACHE, with(Set.of(), Traffic.Evictions.SOME)).getNotes())
@@ -165,7 +154,7 @@ class TtlAdviceTest {
                 .contains("unreliable");
 
         RecordingStatus partial = report(CACHE, with(Set.of("catalog-7"), Traffic.Evictions.NONE));
-        assertThat(partial.getNotes().get(0)).contains("too old", "catalog-7");
+        assertThat(partial.getNotes().get(0)).contains("delivered no events", "catalog-7");
         assertThat(partial.getChanges()).isNull();
         assertThat(partial.getCaches().get(0).getChangedReloads()).isNull();
     }

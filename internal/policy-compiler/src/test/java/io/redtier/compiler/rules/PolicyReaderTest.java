@@ -147,9 +147,12 @@ class PolicyReaderTest {
                 Map.of(),
                 Map.of());
         assertThat(PolicyDocuments.read(PolicyDocuments.write(document))).isEqualTo(document);
+        var active = Given.cachePolicy("shop/catalog", 1, spec.formatted(false))
+                .part()
+                .caches();
         assertThat(document.caches()).hasSize(4).allSatisfy((name, cache) -> {
             assertThat(cache.suspended()).isTrue();
-            assertThat(cache.ttl()).isEqualTo(Duration.ofMillis(1));
+            assertThat(cache.ttl()).isEqualTo(active.get(name).ttl());
             assertThat(List.of(cache.hasNearCache(), cache.hasWarmUp(), cache.http() != null))
                     .containsOnly(false);
             assertThat(cache.onRedisFailure().mode()).isEqualTo(CacheEntry.OnRedisFailure.Mode.Bypass);

@@ -121,16 +121,13 @@ final class DocumentWriter {
             // A source accepts no writes after the promotion, so its instances cannot get the document from Redis.
             state.volumeRefresh().request();
         }
-        if (state.document() == null) {
-            // Instances without a document know no Redis, so only their volumes can deliver the first one.
+        if (state.document() == null
+                || !PublishedDocuments.clusters(state.document()).containsAll(named)) {
+            // Only their volumes can give instances the first document, or the credentials for a new Redis.
             state.volumeRefresh().request();
-        } else if (!PublishedDocuments.clusters(state.document()).containsAll(named)) {
-            state.volumeRefresh().requestForCredentials(PublishedDocuments.clusters(state.document()));
         }
         Optional<Duration> nextRefresh = state.volumeRefresh().advance(inputs.workload(), pods, clock.instant());
-        Map<ClusterId, ClusterEndpoint> receivers = new TreeMap<>(known.endpoints());
-        receivers.keySet().removeAll(state.volumeRefresh().postponed());
-        state.documents().write(receivers, document, state.signer().sign(json), problems);
+        state.documents().write(known.endpoints(), document, state.signer().sign(json), problems);
         state.documents().invalidate(known.doubtful());
         Set<ClusterId> left = new TreeSet<>(state.clusters());
         left.removeAll(named);

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.operator.policy.watch.ReadyPods;
 import io.redtier.runtime.document.Workload;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
@@ -33,7 +31,6 @@ final class VolumeRefresh {
     private static final int MOST_FAILED_ROUNDS = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
-    private Set<ClusterId> postponed = Set.of();
     private int roundsLeft;
     private int failedRounds;
     private Instant due = Instant.MIN;
@@ -44,17 +41,6 @@ final class VolumeRefresh {
         due = Instant.MIN;
     }
 
-    /** @param connected the Redis servers from which instances would get the document before the new credentials */
-    void requestForCredentials(Set<ClusterId> connected) {
-        request();
-        postponed = Set.copyOf(connected);
-    }
-
-    /** Returns where the document is written only after the refresh. Versions before 1.2.0 do not wait for credentials. */
-    Set<ClusterId> postponed() {
-        return postponed;
-    }
-
     /** Annotates the pods if a round is due, and returns the time until the next round. */
     Optional<Duration> advance(Workload workload, ReadyPods pods, Instant now) {
         if (roundsLeft > 0 && !now.isBefore(due)) {
@@ -63,16 +49,13 @@ final class VolumeRefresh {
             }
             due = now.plus(INTERVAL);
         }
-        if (roundsLeft == 0) {
-            postponed = Set.of();
-        }
         return roundsLeft > 0 ? Optional.of(Duration.between(now, due)) : Optional.empty();
     }
 
     private boolean annotateAll(Workload workload, ReadyPods pods, Instant now) {
         try {
             List<Pod> all = pods.all(workload);
-            if (all.isEmpty() && postponed.isEmpty()) {
+            if (all.isEmpty()) {
                 // Later pods start with current volumes, so this round is the last.
                 roundsLeft = 1;
             }

@@ -4,10 +4,7 @@ import io.redtier.crds.policy.QueueStatus;
 import io.redtier.crds.policy.WriteBehindStatus;
 import io.redtier.operator.policy.publish.Backlogs;
 import io.redtier.operator.policy.publish.QueueRedis;
-import io.redtier.runtime.document.Features;
-import io.redtier.runtime.document.InstanceReport;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,13 +14,10 @@ import java.util.stream.Stream;
 
 /** Builds {@code status.queues} and {@code status.writeBehind}. They hold times instead of ages, so an idle queue changes nothing. Pure. */
 final class BacklogStatuses {
-    private static final int MAX_INSTANCES = 20;
-    private static final int MAX_NAME = 253;
-
     private BacklogStatuses() {}
 
     /** Returns null if there is no queue. {@code before} may be null. */
-    static List<QueueStatus> queues(Backlogs backlogs, Collection<InstanceReport> instances, List<QueueStatus> before) {
+    static List<QueueStatus> queues(Backlogs backlogs, List<QueueStatus> before) {
         List<QueueStatus> all = new ArrayList<>();
         new TreeMap<>(backlogs.part().queues()).forEach((name, queue) -> {
             Backlogs.Jobs jobs = backlogs.queues().get(name);
@@ -33,7 +27,6 @@ final class BacklogStatuses {
             status.setName(name);
             if (queue.paused()) {
                 status.setPaused(true);
-                status.setInstancesIgnoringPause(ignoringPause(instances));
             }
             all.add(status);
         });
@@ -62,18 +55,6 @@ final class BacklogStatuses {
         status.setDeletedDeadLetters(last.getDeletedDeadLetters());
         status.setStale(true);
         return status;
-    }
-
-    private static List<String> ignoringPause(Collection<InstanceReport> instances) {
-        List<String> names = instances.stream()
-                .filter(report -> !report.features().contains(Features.PAUSED))
-                .map(report -> report.instance()
-                        .substring(0, Math.min(MAX_NAME, report.instance().length())))
-                .distinct()
-                .sorted()
-                .limit(MAX_INSTANCES)
-                .toList();
-        return names.isEmpty() ? null : names;
     }
 
     /** Returns null if there is no write-behind cache. {@code before} may be null. */

@@ -18,7 +18,6 @@ import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.QueueEntry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -96,10 +95,7 @@ public class QueueMonitor {
         Observed seen =
                 read(redis, policy.id(), part, listed, answer != null && !answer.equals(last.getQueueRequest()));
         Backlogs backlogs = seen.backlogs();
-        List<InstanceReport> instances = targets.stream()
-                .flatMap(target -> target.instances().reports().stream())
-                .toList();
-        status.setQueues(BacklogStatuses.queues(backlogs, instances, last.getQueues()));
+        status.setQueues(BacklogStatuses.queues(backlogs, last.getQueues()));
         status.setWriteBehind(BacklogStatuses.writeBehind(backlogs, last.getWriteBehind()));
         seen.previous().showIn(status, moveGraceMax);
         BacklogStatuses.overflowing(last.getQueues(), status.getQueues())

@@ -2,7 +2,6 @@ package io.redtier.operator.policy.recording;
 
 import io.redtier.compiler.advice.Traffic;
 import io.redtier.operator.policy.redis.LuaCall;
-import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
@@ -101,11 +100,8 @@ final class RecordingHash {
                 (upload.isPresent() ? delivered : missing).add(header.group(2));
             }
         });
-        SortedSet<String> tooOld = new TreeSet<>();
         for (InstanceReport report : reports) {
-            if (!report.features().contains(Features.RECORDING)) {
-                tooOld.add(report.instance());
-            } else if (!delivered.remove(report.instance())) {
+            if (!delivered.remove(report.instance())) {
                 // The library and the sidecar of one pod have the same name, so each upload answers for one report.
                 missing.add(report.instance());
             }
@@ -114,7 +110,6 @@ final class RecordingHash {
                 Instant.ofEpochMilli(request.startMillis()),
                 Duration.ofMillis(request.durationMillis()),
                 uploads,
-                tooOld,
                 missing,
                 evictions(hash.get("evicted"), evicted));
     }

@@ -194,7 +194,7 @@ public final class PolicyStatuses {
         if (PrefixOnlyStatus.appliesTo(policy, since.keySet())) {
             return PrefixOnlyStatus.enforced(policy, since.keySet());
         }
-        return OutdatedInstances.condition(policy.part(), since.keySet()).orElseGet(() -> reported(since));
+        return OutdatedInstances.condition(since.keySet()).orElseGet(() -> reported(since));
     }
 
     private static StatusCondition reported(Map<PublishResult, EffectiveSince> publishResults) {

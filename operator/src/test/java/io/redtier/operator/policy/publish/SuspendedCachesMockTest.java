@@ -3,6 +3,7 @@ package io.redtier.operator.policy.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.CachePolicy;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.PolicyWorld;
 import io.redtier.operator.policy.PolicyWorldExtension;
 import io.redtier.operator.status.Conditions;
@@ -55,23 +56,23 @@ class SuspendedCachesMockTest {
                         "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}}}");
         PolicyDocument first = world.published(NAMESPACE);
         follow(first);
-        try (Redtier present = app("present");
-                Redtier earlier = app("earlier")) {
+        try (Redtier one = app("one");
+                Redtier other = app("other")) {
             report(first);
             List<Cache<Integer>> apps =
-                    List.of(present.cache("products", Integer.class), earlier.cache("products", Integer.class));
+                    List.of(one.cache("products", Integer.class), other.cache("products", Integer.class));
             apps.forEach(this::awaitCached);
 
             suspend(true);
             assertThat(world.condition(NAMESPACE, "catalog", "Suspended", "SpecSuspend"))
                     .endsWith("Set suspend: false to resume caching");
             world.event(NAMESPACE, "catalog", "Suspended", "goes to its loader");
-            awaitDocument(true, present, earlier);
+            awaitDocument(true, one, other);
             apps.forEach(this::awaitLoaded);
 
             int last = origin.get();
             suspend(false);
-            awaitDocument(false, present, earlier);
+            awaitDocument(false, one, other);
             apps.forEach(cache -> {
                 awaitCached(cache);
                 assertThat(read(cache)).isGreaterThan(last);
@@ -99,11 +100,8 @@ class SuspendedCachesMockTest {
 
     private void awaitLoaded(Cache<Integer> cache) {
         for (int i = 0; i < 3; i++) {
-            // An earlier library keeps a value for a millisecond.
-            world.eventually("a read is loaded", () -> {
-                int before = origin.get();
-                assertThat(read(cache)).isEqualTo(before + 1);
-            });
+            int before = origin.get();
+            assertThat(read(cache)).isEqualTo(before + 1);
         }
     }
 
@@ -134,13 +132,13 @@ class SuspendedCachesMockTest {
     /** As an instance does that runs it. */
     private void report(PolicyDocument document) {
         InstanceReport report =
-                new InstanceReport("one", document.generation(), document.revision(), null, Map.of(), Map.of());
+                CurrentReports.of("one", document.generation(), document.revision(), null, Map.of(), Map.of());
         try (Jedis redis = world.redis().connect()) {
             redis.hset(KeySchema.reportsKey(new Workload(NAMESPACE, "Deployment", "catalog")), "one", report.write());
         }
     }
 
-    /** Gives the document to both apps; the earlier one does not know the field {@code suspended}. */
+    /** Gives the document to both apps. */
     private void follow(PolicyDocument document) throws IOException {
         // They reach Redis without the names that a Kubernetes cluster has.
         PolicyDocument reachable = PolicyDocument.of(
@@ -158,8 +156,8 @@ class SuspendedCachesMockTest {
                         Map.of())
                 .withGeneration(document.generation());
         String json = new String(PolicyDocuments.write(reachable), StandardCharsets.UTF_8);
-        write("present", json);
-        write("earlier", json.replace(",\"suspended\":true", ""));
+        write("one", json);
+        write("other", json);
     }
 
     private void write(String app, String json) throws IOException {

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.compiler.advice.Traffic;
 import io.redtier.compiler.advice.Traffic.Evictions;
-import io.redtier.runtime.document.Features;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +30,8 @@ class RecordingHashTest {
         }
     }
 
-    private static InstanceReport report(String name, Set<String> features) {
-        return new InstanceReport(name, 1, "", null, null, null, null, null, null, null, features, null);
+    private static InstanceReport report(String name) {
+        return CurrentReports.of(name, 1, "", null, Map.of(), Map.of());
     }
 
     private Evictions evictions(OptionalLong now) {
@@ -46,17 +45,12 @@ class RecordingHashTest {
         store("two-in-one-pod", EMPTY);
         store("killed");
         store("damaged", "not Base64");
-        List<InstanceReport> reports = List.of(
-                report("whole", Features.SUPPORTED),
-                report("two-in-one-pod", Features.SUPPORTED),
-                report("two-in-one-pod", Features.SUPPORTED),
-                report("old", Set.of(Features.TAGS)));
+        List<InstanceReport> reports = List.of(report("whole"), report("two-in-one-pod"), report("two-in-one-pod"));
 
         Traffic traffic = RecordingHash.read(hash, REQUEST, reports, OptionalLong.of(7));
 
         assertThat(traffic.uploads()).hasSize(3);
         assertThat(traffic.missing()).containsExactly("damaged", "killed", "two-in-one-pod");
-        assertThat(traffic.tooOld()).containsExactly("old");
     }
 
     @Test

@@ -43,7 +43,6 @@ class UploadFuzzTest {
                 Duration.ofMinutes(1),
                 List.of(upload),
                 new TreeSet<>(),
-                new TreeSet<>(),
                 Traffic.Evictions.NONE);
         RecordingStatus report = Report.of(POLICY, Map.of(CLUSTER, traffic));
         report.getLimits().stream()

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.runtime.document.InstanceReport;
 import java.util.List;
@@ -39,13 +40,34 @@ class EnforcedConditionTest {
     }
 
     @Test
+    void namesInstancesThatAreTooOldWhateverThePolicyUses() {
+        InstanceReport withoutFeatures = InstanceReport.read(
+                        "{\"instance\": \"a\", \"generation\": 3, \"revision\": \"\"}")
+                .orElseThrow();
+        InstanceReport withOtherFeatures = InstanceReport.read(
+                        runs("b", 3).write().replace("ignoreReloads", "other"))
+                .orElseThrow();
+
+        PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
+                .with(reports(withOtherFeatures, runs("c", 3), withoutFeatures), false, LATER));
+
+        assertCondition(
+                status,
+                "Enforced",
+                "False",
+                "InstancesTooOld",
+                "the Redtier library or sidecar of a, b is older than 1.4.0, and may ignore or misapply this policy;"
+                        + " upgrade the library, or restart the pods to get the current sidecar");
+    }
+
+    @Test
     void namesInstancesThatLagAndWhy() {
         PolicyStatus status = status(publication(CATALOG, ACCEPTED, InForce.CURRENT)
                 .with(
                         reports(
                                 runs("c", 3),
-                                new InstanceReport("b", 2, "old", "limits.x: no", Map.of(), Map.of()),
-                                new InstanceReport("a", 0, "", null, Map.of(), Map.of())),
+                                CurrentReports.of("b", 2, "old", "limits.x: no", Map.of(), Map.of()),
+                                CurrentReports.of("a", 0, "", null, Map.of(), Map.of())),
                         false,
                         LATER));
 

@@ -18,6 +18,7 @@ import io.redtier.compiler.rules.WorkloadInputs.Presence;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.model.ServiceHealth;
@@ -126,7 +127,7 @@ class PolicyMessagesTest {
     private static List<PolicyStatus> reported(Names names, Policy policy, PublishResult result) {
         long generation = result.document().orElseThrow().generation();
         String revision = result.document().orElseThrow().revision();
-        InstanceReport runs = new InstanceReport(
+        InstanceReport runs = CurrentReports.of(
                 "catalog-7d9f8b-x2x4z",
                 generation,
                 revision,

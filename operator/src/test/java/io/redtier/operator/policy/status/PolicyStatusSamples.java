@@ -19,6 +19,7 @@ import io.redtier.compiler.rules.Targets;
 import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.model.ServiceHealth;
@@ -61,7 +62,7 @@ public final class PolicyStatusSamples {
     }
 
     static InstanceReport runs(String instance, long generation) {
-        return new InstanceReport(instance, generation, REVISION, null, Map.of(), Map.of());
+        return CurrentReports.of(instance, generation, REVISION, null, Map.of(), Map.of());
     }
 
     static PolicyStatus status(PublishResult... publishResults) {

@@ -24,9 +24,9 @@ import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Instant;
 import java.util.List;
@@ -108,7 +108,7 @@ class PolicyStatusesTest {
         PublishResult second = new PublishResult(
                         CATALOG, first.decisions(), Optional.of(changed), Map.of(), Optional.empty())
                 .with(
-                        reports(runs("a", 3), new InstanceReport("b", 4, changed.revision(), null, Map.of(), Map.of())),
+                        reports(runs("a", 3), CurrentReports.of("b", 4, changed.revision(), null, Map.of(), Map.of())),
                         true,
                         LATER);
 

@@ -13,6 +13,7 @@ import io.redtier.compiler.rules.Targets;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.LimitStatus;
 import io.redtier.crds.policy.PolicyStatus;
+import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.runtime.document.InstanceReport;
@@ -146,7 +147,7 @@ public class RecentActivityTest {
     }
 
     private static InstanceReport report(Map<String, LimitCounts> limits) {
-        return new InstanceReport("a", 3, DOCUMENT.revision(), null, Map.of(), limits);
+        return CurrentReports.of("a", 3, DOCUMENT.revision(), null, Map.of(), limits);
     }
 
     public static LimitEntry limit(String policy) {
