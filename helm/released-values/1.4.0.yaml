@@ -1,13 +1,21 @@
-# The default values of chart 0.3.0, which helm upgrade --reuse-values carries over. Used by check-upgrade; do not edit.
+# The default values of chart 1.4.0, which helm upgrade --reuse-values carries over. Used by check-upgrade; do not edit.
 image:
   repository: docker.io/redtier/operator
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 watchNamespaces: []
+clusterDomain: ""
+allowedClusterIssuers: ["*"]
+egress:
+  allowedCidrs: []
+  deniedCidrs: []
 aggregateClusterRoles: true
 deletionProtection: true
 replicas: 2
+rollouts:
+  maxConcurrent: 3
+  continueAfter: ""
 crds:
   install: true
 injection:
@@ -24,16 +32,29 @@ injection:
   memoryLimit: 192Mi
   cpuLimit: "1"
   certificate:
+    managedBy: ""
     secretName: ""
     caBundle: ""
     webhookAnnotations: {}
   trustedProxies: []
   logFormat: Text
+  httpsProxy: ""
+  noProxy: ""
+tracing:
+  endpoint: ""
+  protocol: http/protobuf
+  sampleRatio: 1
+  headersSecret: ""
 hostNetwork:
   enabled: false
   httpPort: 8080
   nodeCidrs: []
+networkPolicy:
+  enabled: false
+  metricsFrom: []
+  webhookFrom: []
 redisImageRepository: docker.io/library/redis
+valkeyImageRepository: docker.io/valkey/valkey
 exporterImage: docker.io/oliver006/redis_exporter:v1.89.0
 redisImagePullSecrets: []
 monitoring:
@@ -54,13 +75,14 @@ alarms:
     diskPercent: 80
     certificateDays: 14
     sourceLagSeconds: 60
+    backlogSeconds: 600
 dashboards:
   enabled: false
   labels: {grafana_dashboard: "1"}
 logLevel: INFO
 javaOptions: >-
   -Xms32m -Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=48m -Xss512k
-  -XX:+ExitOnOutOfMemoryError
+  -XX:NewRatio=4 -XX:+ExitOnOutOfMemoryError
 extraEnv: []
 resources:
   requests: {cpu: 50m, memory: 256Mi}
