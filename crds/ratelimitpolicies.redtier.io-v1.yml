@@ -1163,10 +1163,6 @@ spec:
                       type: integer
                     deletedDeadLetters:
                       type: integer
-                    instancesIgnoringPause:
-                      items:
-                        type: string
-                      type: array
                     name:
                       type: string
                     oldestDueTime:
@@ -2765,16 +2761,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: Repeats the condition messages that are longer than 200
-                  characters. The conditions have the same text.
+                description: Unused. The conditions have the full messages.
                 items:
                   properties:
                     message:
-                      description: The full message of the condition, including commands
-                        for diagnosis and repair.
+                      description: Unused.
                       type: string
                     type:
-                      description: Type of the condition.
+                      description: Unused.
                       type: string
                   required:
                   - type
@@ -3022,13 +3016,6 @@ spec:
                       description: Number of dead letters that were deleted so far
                         because of maxDeadLetters. Absent if there are none.
                       type: integer
-                    instancesIgnoringPause:
-                      description: Up to 20 instances whose library or sidecar is
-                        older than version 1.1.0. Their workers keep running jobs
-                        during the pause.
-                      items:
-                        type: string
-                      type: array
                     name:
                       description: Name of the queue.
                       type: string

@@ -578,7 +578,6 @@ spec:
                     default: {}
                     properties:
                       count:
-                        default: 1000005
                         maximum: 1000005.0
                         minimum: 1.0
                         type: integer
@@ -3058,8 +3057,8 @@ spec:
                       Spring Session and Redisson need to rename keys in Cluster mode,
                       and whether that user and workloads may run BF.LOADCHUNK and
                       CF.LOADCHUNK. A crafted payload can crash or take over the server.
-                      Default: false, but a RedisCluster that was created before 1.3.0
-                      keeps the LOADCHUNK commands.'
+                      Default: false, but a RedisCluster created before 1.3.0 keeps
+                      the LOADCHUNK commands.'
                     type: boolean
                   bindingUser:
                     description: 'The user whose credentials are in the Secret <name>-binding.
@@ -3640,11 +3639,9 @@ spec:
                       backups.'
                     properties:
                       count:
-                        default: 1000005
                         description: 'Maximum number of verified backups to keep,
-                          from 1 to 1000. If the field is not set, the operator keeps
-                          1000 with maxAge and 5 without it, and the API server stores
-                          a placeholder that means unset. Default: 1000005.'
+                          from 1 to 1000. Default: 1000 with maxAge, and 5 without
+                          it.'
                         maximum: 1000005.0
                         minimum: 1.0
                         type: integer
@@ -4427,8 +4424,7 @@ spec:
                     description: 'Percentage of maxmemory that caches leave free for
                       locks, rate limits and jobs if the policy is noeviction. 0 turns
                       the reserve off. Explicit puts obey the reserve only if this
-                      field is set, or evictCachedValues is true. Requires library
-                      or sidecar 1.3.0. Default: 10.'
+                      field is set, or evictCachedValues is true. Default: 10.'
                     maximum: 50.0
                     minimum: 0.0
                     type: integer
@@ -5224,8 +5220,8 @@ spec:
                       the operator. A failover would discard these writes. If the
                       other pods and the operator are down rather than cut off, writes
                       fail although no failover can happen. Changing it restarts no
-                      pod. Default: true, but false for a RedisCluster that was created
-                      before version 1.0.0.'
+                      pod. Default: true, but false for a RedisCluster created before
+                      1.0.0.'
                     type: boolean
                   parallelSyncs:
                     default: 1
@@ -6128,16 +6124,14 @@ spec:
                   and in Cluster mode.
                 type: string
               details:
-                description: Repeats the condition messages that are longer than 200
-                  characters. The conditions have the same text.
+                description: Unused. The conditions have the full messages.
                 items:
                   properties:
                     message:
-                      description: The full message of the condition, including commands
-                        for diagnosis and repair.
+                      description: Unused.
                       type: string
                     type:
-                      description: Type of the condition.
+                      description: Unused.
                       type: string
                   required:
                   - type
@@ -6331,8 +6325,8 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               phase:
-                description: One-word summary of the state. The conditions give the
-                  details.
+                description: One-word summary of the state, or Unknown while the status
+                  is stale. The conditions give the details.
                 enum:
                 - Degraded
                 - Paused

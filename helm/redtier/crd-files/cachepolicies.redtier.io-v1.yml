@@ -1275,10 +1275,6 @@ spec:
                       type: integer
                     deletedDeadLetters:
                       type: integer
-                    instancesIgnoringPause:
-                      items:
-                        type: string
-                      type: array
                     name:
                       type: string
                     oldestDueTime:
@@ -1780,8 +1776,7 @@ spec:
                     loadLimit:
                       description: 'Bounds the loads that each instance runs at a
                         time, to protect the database when the cache does not help.
-                        Requires version 1.1.0 of the library or sidecar. Default:
-                        no bound.'
+                        Default: no bound.'
                       properties:
                         maxConcurrent:
                           description: Maximum number of loads that each instance
@@ -1896,8 +1891,7 @@ spec:
                           description: 'Whether the cache is purged after an outage
                             in which more invalidations failed than an instance can
                             remember. Otherwise, further invalidations are dropped.
-                            Caches with http are always purged. Requires version 1.2.0
-                            of the library or sidecar. Default: false.'
+                            Caches with http are always purged. Default: false.'
                           type: boolean
                         staleFor:
                           description: 'How long after nearCache.ttl a value is still
@@ -1969,9 +1963,8 @@ spec:
                       type: object
                     staleIfError:
                       description: 'Reloads a value after freshFor, and serves the
-                        stored value until ttl while the origin fails. Requires version
-                        1.2.0 of the library or sidecar; older versions serve values
-                        until ttl. Default: values are fresh until ttl.'
+                        stored value until ttl while the origin fails. Default: values
+                        are fresh until ttl.'
                       properties:
                         answers:
                           description: 'Fully qualified names of Java exceptions that
@@ -2163,8 +2156,7 @@ spec:
                       type: string
                     tags:
                       description: 'Lets values carry tags. Invalidating a tag drops
-                        its values in all caches of the policy. Requires version 0.3.0
-                        of the library or sidecar. Default: no tags.'
+                        its values in all caches of the policy. Default: no tags.'
                       properties:
                         enabled:
                           default: true
@@ -3030,16 +3022,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: Repeats the condition messages that are longer than 200
-                  characters. The conditions have the same text.
+                description: Unused. The conditions have the full messages.
                 items:
                   properties:
                     message:
-                      description: The full message of the condition, including commands
-                        for diagnosis and repair.
+                      description: Unused.
                       type: string
                     type:
-                      description: Type of the condition.
+                      description: Unused.
                       type: string
                   required:
                   - type
@@ -3287,13 +3277,6 @@ spec:
                       description: Number of dead letters that were deleted so far
                         because of maxDeadLetters. Absent if there are none.
                       type: integer
-                    instancesIgnoringPause:
-                      description: Up to 20 instances whose library or sidecar is
-                        older than version 1.1.0. Their workers keep running jobs
-                        during the pause.
-                      items:
-                        type: string
-                      type: array
                     name:
                       description: Name of the queue.
                       type: string

@@ -679,8 +679,7 @@ spec:
                     description: 'Percentage of maxmemory that caches leave free for
                       locks, rate limits and jobs if the server uses noeviction and
                       reports its memory. 0 turns the reserve off. Explicit puts obey
-                      the reserve only if this field is set. Requires library or sidecar
-                      1.3.0. Default: 10.'
+                      the reserve only if this field is set. Default: 10.'
                     maximum: 50.0
                     minimum: 0.0
                     type: integer
@@ -854,16 +853,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               details:
-                description: Repeats the condition messages that are longer than 200
-                  characters. The conditions have the same text.
+                description: Unused. The conditions have the full messages.
                 items:
                   properties:
                     message:
-                      description: The full message of the condition, including commands
-                        for diagnosis and repair.
+                      description: Unused.
                       type: string
                     type:
-                      description: Type of the condition.
+                      description: Unused.
                       type: string
                   required:
                   - type

@@ -19,14 +19,14 @@ read_clock() {
   [ -n "$now" ] || now=$(date +%s)
 }
 
-# Reads the settings again, and fails if this process is no longer needed. A rollback of the operator removes this file.
+# Reads the settings again, and fails if this process is no longer needed.
 is_active() {
   FOLLOWING=no
   . "$config/start.env" # REPLICAS, SENTINELS, FOLLOWING
   read_line "$auth/password"
   password=$line
   read_line "$run/stale-data.pid"
-  [ "$line" = $$ ] && [ -e "$config/stale-data.sh" ] && [ "$REPLICAS" -gt 0 ] && [ "$FOLLOWING" != yes ]
+  [ "$line" = $$ ] && [ "$REPLICAS" -gt 0 ] && [ "$FOLLOWING" != yes ]
 }
 
 # Returns when this node is no longer connected, changes its role, or hangs. One redis-cli repeats the query. The ticks interrupt the

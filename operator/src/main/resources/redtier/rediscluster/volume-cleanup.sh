@@ -6,15 +6,6 @@ remove_partial_files() {
   rm -f "$data"/temp-[0-9]*.rdb "$data"/temp-rewriteaof-*.aof
 }
 
-# Does the same for a Redis that was started by the scripts of version 1.1.0 or earlier. Redis must not be writing such a file.
-remove_abandoned_files() {
-  for file in "$data"/temp-[0-9]*.rdb "$data"/temp-rewriteaof-*.aof "$pending_writes"; do
-    [ -e "$file" ] || continue
-    field uptime_in_seconds "$(cli "$POD_IP" 6379 INFO server)"
-    if [ -n "$value" ] && [ $(($(date +%s) - $(stat -c %Y "$file"))) -ge "$value" ]; then rm -f "$file"; fi
-  done
-}
-
 # Deletes the snapshot of a full sync once the append-only file has a newer base. Other snapshots have no replication ID, or stay
 # at least until the next rewrite.
 remove_sync_snapshot() {
@@ -73,5 +64,4 @@ clean_volume() {
   esac
   [ -z "$incomplete" ] && has_current_data "$1" || return 0
   case $1 in *aof_enabled:1*) remove_sync_snapshot ;; esac
-  case $1 in *rdb_bgsave_in_progress:0*aof_rewrite_in_progress:0*) remove_abandoned_files ;; esac
 }

@@ -6,10 +6,7 @@ public final class ApiVersions {
     /** The version for new manifests. */
     public static final String STABLE = "v1";
 
-    /**
-     * The version that the API server stores, and that the Java types read and write. Releases before 1.0.0 serve only
-     * this version, so anything that the operator wrote in another one would break a rollback.
-     */
+    /** The version that the API server stores, and that the Java types read and write. */
     public static final String STORAGE = "v1alpha1";
 
     private ApiVersions() {}

@@ -249,7 +249,7 @@ public interface FeatureConditions {
     interface SmallBacklog {
         ConditionType TYPE = badIfTrue(
                 "SmallBacklog",
-                "Present while a RedisCluster from 1.1.0 or earlier has less than half of the recommended [replication backlog](memory-usage.md#replication-buffers). The condition is only advice.");
+                "Present while a RedisCluster created before 1.2.0 has less than half of the recommended [replication backlog](memory-usage.md#replication-buffers). The condition is only advice.");
         Reason SERVER_DEFAULT =
                 TYPE.problem("ServerDefault", "Raise `maxmemory`, or set `repl-backlog-size` in `spec.config`.");
     }

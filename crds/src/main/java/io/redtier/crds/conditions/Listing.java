@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Bounds a list in a message: the first items in their given order, then "and 4 more". Do not use it for approvals,
- * because the plugin of 1.2.0 finds them only in messages. Pure.
+ * because a message must offer every choice. Pure.
  */
 public final class Listing {
 

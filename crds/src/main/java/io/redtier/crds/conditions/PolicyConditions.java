@@ -61,7 +61,7 @@ public interface PolicyConditions {
                 "The policy document or binding Secret could not be published. The operator retries.");
         Reason CLUSTER_NOT_READY = TYPE.warning("ClusterNotReady", "The referenced Redis is not ready.");
         Reason INSTANCES_TOO_OLD = TYPE.warning(
-                "InstancesTooOld", "The library or sidecar of some instances lacks a feature that the policy uses.");
+                "InstancesTooOld", "Some instances run a library or sidecar before 1.4.0, which is not supported.");
         Reason SERVICE_NOT_READY = TYPE.problem(
                 "ServiceNotReady", "The rate limit service has no ready pod; see the condition `ServiceReady`.");
         Reason NOT_YET_LOADED =

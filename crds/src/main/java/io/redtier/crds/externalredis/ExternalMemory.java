@@ -15,7 +15,7 @@ public class ExternalMemory {
     @JsonPropertyDescription(
             "Percentage of maxmemory that caches leave free for locks, rate limits and jobs if the server uses"
                     + " noeviction and reports its memory. 0 turns the reserve off. Explicit puts obey the reserve only if"
-                    + " this field is set. Requires library or sidecar 1.3.0. Default: 10.")
+                    + " this field is set. Default: 10.")
     @Min(0)
     @Max(MemoryReserve.MAX_PERCENT)
     private Integer reservePercent;

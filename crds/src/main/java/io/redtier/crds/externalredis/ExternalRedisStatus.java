@@ -4,15 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.UnusedDetails;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import java.util.List;
 import lombok.Data;
 
 /** What the operator has found at an ExternalRedis; what it finds no more stays as it was last. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@SchemaCustomizer(value = MapLists.class, input = "conditions[type] details[type] nodes[address]")
+@SchemaCustomizer(value = MapLists.class, input = "conditions[type] nodes[address]")
+@SchemaCustomizer(UnusedDetails.class)
 @Data
 public class ExternalRedisStatus {
 
@@ -64,8 +65,4 @@ public class ExternalRedisStatus {
     @JsonPropertyDescription(
             "Who uses the memory, estimated by sampling. Present while policies use this Redis and it has keys.")
     private ClusterUsageStatus usage;
-
-    @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
-    private List<ConditionDetail> details;
 }

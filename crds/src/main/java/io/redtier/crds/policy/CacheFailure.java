@@ -38,7 +38,7 @@ public class CacheFailure {
 
     @JsonPropertyDescription(
             "Whether the cache is purged after an outage in which more invalidations failed than an instance can remember."
-                    + " Otherwise, further invalidations are dropped. Caches with http are always purged. Requires version"
-                    + " 1.2.0 of the library or sidecar. Default: false.")
+                    + " Otherwise, further invalidations are dropped. Caches with http are always purged."
+                    + " Default: false.")
     private Boolean purgeOnOverflow;
 }

@@ -128,13 +128,13 @@ public class CacheSpec {
     private StampedeProtection stampedeProtection;
 
     @JsonPropertyDescription(
-            "Bounds the loads that each instance runs at a time, to protect the database when the cache does not help. Requires"
-                    + " version 1.1.0 of the library or sidecar. Default: no bound.")
+            "Bounds the loads that each instance runs at a time, to protect the database when the cache does not help."
+                    + " Default: no bound.")
     private LoadLimit loadLimit;
 
     @JsonPropertyDescription(
-            "Reloads a value after freshFor, and serves the stored value until ttl while the origin fails. Requires version"
-                    + " 1.2.0 of the library or sidecar; older versions serve values until ttl. Default: values are fresh until ttl.")
+            "Reloads a value after freshFor, and serves the stored value until ttl while the origin fails."
+                    + " Default: values are fresh until ttl.")
     private StaleIfError staleIfError;
 
     @JsonPropertyDescription("How values are stored.")
@@ -175,8 +175,7 @@ public class CacheSpec {
                     + "Default: none.")
     private HttpCaching http;
 
-    @JsonPropertyDescription(
-            "Lets values carry tags. Invalidating a tag drops its values in all caches of the policy. Requires version "
-                    + "0.3.0 of the library or sidecar. Default: no tags.")
+    @JsonPropertyDescription("Lets values carry tags. Invalidating a tag drops its values in all caches of the policy."
+            + " Default: no tags.")
     private CacheTags tags;
 }

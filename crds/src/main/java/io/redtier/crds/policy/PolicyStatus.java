@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.UnusedDetails;
 import io.redtier.crds.usage.PolicyUsageStatus;
 import java.util.List;
 import lombok.Data;
@@ -14,8 +14,8 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(
         value = MapLists.class,
-        input =
-                "conditions[type] details[type] documents[kind,name] caches[name] limits[name] queues[name] writeBehind[name]")
+        input = "conditions[type] documents[kind,name] caches[name] limits[name] queues[name] writeBehind[name]")
+@SchemaCustomizer(UnusedDetails.class)
 @Data
 public class PolicyStatus {
 
@@ -88,8 +88,4 @@ public class PolicyStatus {
                     + "CachesNotEmptied (a requested or automatic purge cannot be performed). "
                     + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
-
-    @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
-    private List<ConditionDetail> details;
 }

@@ -40,10 +40,6 @@ public class QueueStatus {
     @JsonPropertyDescription("True while the queue's rate keeps waiting jobs from free workers.")
     private Boolean throttled;
 
-    @JsonPropertyDescription(
-            "Up to 20 instances whose library or sidecar is older than version 1.1.0. Their workers keep running jobs during the pause.")
-    private List<String> instancesIgnoringPause;
-
     @JsonPropertyDescription("True while the operator cannot read Redis. The numbers are then the last known ones.")
     private Boolean stale;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The sentence that offers an approval in a message. Its form is fixed, because released plugins parse it. Only the pod
- * scripts and operators before 1.3.0 offer an approval without a {@link PendingApproval}. Immutable.
+ * The sentence that offers an approval in a message. Its form is fixed, because the plugin parses it. Only the pod
+ * scripts offer an approval without a {@link PendingApproval}. Immutable.
  *
  * @param allows the step, such as "make shop-1 the primary"
  */

@@ -73,7 +73,7 @@ public class AuthSpec {
     @JsonPropertyDescription(
             "Whether the user for apps may run RESTORE, which Spring Session and Redisson need to rename keys in Cluster"
                     + " mode, and whether that user and workloads may run BF.LOADCHUNK and CF.LOADCHUNK. A crafted payload can"
-                    + " crash or take over the server. Default: false, but a RedisCluster that was created before 1.3.0"
+                    + " crash or take over the server. Default: false, but a RedisCluster created before 1.3.0"
                     + " keeps the LOADCHUNK commands.")
     private Boolean allowRestore;
 

@@ -57,7 +57,7 @@ public class MemorySpec {
     @JsonPropertyDescription(
             "Percentage of maxmemory that caches leave free for locks, rate limits and jobs if the policy is"
                     + " noeviction. 0 turns the reserve off. Explicit puts obey the reserve only if this field is set, or"
-                    + " evictCachedValues is true. Requires library or sidecar 1.3.0. Default: 10.")
+                    + " evictCachedValues is true. Default: 10.")
     @Min(0)
     @Max(MemoryReserve.MAX_PERCENT)
     private Integer reservePercent;

@@ -14,6 +14,6 @@ public enum Phase {
     Unavailable,
     /** The operator does not act; spec.paused. */
     Paused,
-    /** Nobody has looked at the nodes for a while. For later versions to write: earlier operators can't read it. */
+    /** The operator has not observed the Redis nodes recently, so the status is stale. */
     Unknown
 }

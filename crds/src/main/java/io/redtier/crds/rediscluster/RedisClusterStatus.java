@@ -6,22 +6,24 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.MapLists;
+import io.redtier.crds.UnusedDetails;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import java.util.List;
 import lombok.Data;
 
 /** What a RedisCluster is, as last observed. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@SchemaCustomizer(value = MapLists.class, input = "conditions[type] details[type] nodes[pod] pendingApprovals[id]")
+@SchemaCustomizer(value = MapLists.class, input = "conditions[type] nodes[pod] pendingApprovals[id]")
+@SchemaCustomizer(UnusedDetails.class)
 @Data
 public class RedisClusterStatus {
 
     @JsonPropertyDescription("The metadata.generation that this status describes.")
     private Long observedGeneration;
 
-    @JsonPropertyDescription("One-word summary of the state. The conditions give the details.")
+    @JsonPropertyDescription(
+            "One-word summary of the state, or Unknown while the status is stale. The conditions give the details.")
     private Phase phase;
 
     @JsonPropertyDescription("Name of the primary pod. Empty while there is no primary, and in Cluster mode.")
@@ -147,8 +149,4 @@ public class RedisClusterStatus {
                     + "spec.maintenanceWindow.autoMinorUpgrade). "
                     + "The API reference lists all conditions and their reasons.")
     private List<Condition> conditions;
-
-    @JsonPropertyDescription(
-            "Repeats the condition messages that are longer than 200 characters. The conditions have the same text.")
-    private List<ConditionDetail> details;
 }

@@ -2,7 +2,6 @@ package io.redtier.crds.rediscluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
@@ -19,23 +18,16 @@ public class RetentionSpec {
     /** The largest {@code count}, which also applies if only {@code maxAge} is set. */
     public static final int MAX_COUNT = 1000;
 
-    /**
-     * The placeholder that the API server stores for an unset {@code count}.
-     *
-     * <p>The field needs a default, because operators before 1.4.0 start no scheduled backup without it, and their CRDs fill in
-     * 5. These operators delete nothing by this value. It is no valid count, and too far from one to be typed by mistake.
-     */
+    /** A stored {@code count} that means unset. It stays valid, because updates and restores of such objects must succeed. */
     public static final int UNSET_COUNT = 1_000_005;
 
-    @JsonPropertyDescription("Maximum number of verified backups to keep, from 1 to 1000. If the field is not set, the"
-            + " operator keeps 1000 with maxAge and 5 without it, and the API server stores a placeholder that means"
-            + " unset. Default: " + UNSET_COUNT + ".")
+    @JsonPropertyDescription("Maximum number of verified backups to keep, from 1 to 1000."
+            + " Default: 1000 with maxAge, and 5 without it.")
     @Min(1)
     @Max(UNSET_COUNT)
     @ValidationRule(
             value = "self <= " + MAX_COUNT + " || self == " + UNSET_COUNT,
             message = "use a number from 1 to " + MAX_COUNT)
-    @Default("" + UNSET_COUNT)
     private Integer count;
 
     @JsonPropertyDescription("Age at which backups are deleted, such as 720h for 30 days."

@@ -71,7 +71,7 @@ final class RdbImport {
         if (selection.largestBytes() > config.rdbBytes()) {
             // The operator parses this message, and adds a Redis container with enough disk space to the pod.
             throw new IOException("found RDB files of up to " + selection.largestBytes()
-                    + " bytes; restoring them requires operator version 0.3.0 or later");
+                    + " bytes; the operator restarts the restore with disk space to test them");
         }
         boolean sharded = "Cluster".equals(config.mode());
         if (!sharded && files.size() > 1) {

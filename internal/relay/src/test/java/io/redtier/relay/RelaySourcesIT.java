@@ -49,7 +49,7 @@ class RelaySourcesIT extends RelayFixture {
         assertThat(awaitProblem(0, Reason.SourceNotPrimary).message()).contains("primaryName");
         source = new Source("Sentinel", endpoints, null, "old", new Login("copy", "secret"), null);
         applyConfig();
-        // The sentinel reads both entries from the same reply. Version 0.3.0 recognizes the link by its port.
+        // The sentinel reads both entries from the same reply.
         await().until(() -> !sentinel.info("master0").contains("slaves=0"));
         assertThat(sentinel.info("master0")).contains("slaves=1");
         assertThat(primary.info("slave1")).contains(",port=0,state=online");

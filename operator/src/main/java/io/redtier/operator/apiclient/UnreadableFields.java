@@ -77,7 +77,7 @@ public final class UnreadableFields {
                     if (field.isEmpty()) {
                         throw e;
                     }
-                    // The operator writes the status anew, for example after a rollback.
+                    // The operator writes the status anew.
                     if (problem.isEmpty() && field.startsWith("spec")) {
                         problem = Optional.of(field + ": " + describe(e));
                     }

@@ -13,7 +13,6 @@ import io.redtier.crds.externalredis.WorkloadLogins;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.operator.acl.PasswordRotation;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.protocol.InfoReply;
 import java.time.Instant;
@@ -61,7 +60,6 @@ final class ExternalStatus {
         status.setConditions(Conditions.merge(
                 stored.getConditions(), conditions, external.getMetadata().getGeneration(), now));
         status.setObservedGeneration(external.getMetadata().getGeneration());
-        status.setDetails(Brief.details(conditions));
         return status;
     }
 

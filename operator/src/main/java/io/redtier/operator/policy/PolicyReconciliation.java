@@ -18,7 +18,6 @@ import io.redtier.operator.policy.publish.SuspendedCaches;
 import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.usage.PolicyUsage;
 import io.redtier.operator.policy.watch.PolicyWatch;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -152,7 +151,6 @@ public class PolicyReconciliation {
                         more,
                         policy.metadata().generation(),
                         clock.instant())));
-        status.setDetails(joined(status.getDetails(), Brief.details(more)));
     }
 
     /** Either may be null, as a status has what is empty. */

@@ -1,11 +1,6 @@
 package io.redtier.operator.status;
 
-import io.redtier.crds.ConditionDetail;
-import io.redtier.crds.conditions.StatusCondition;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Keeps messages within the limits of Kubernetes, and bounds the errors that they quote. Pure. */
 public final class Brief {
@@ -15,9 +10,6 @@ public final class Brief {
 
     /** The limit of {@code events.k8s.io/v1}: {@code NoteLengthLimit} in the validation of the API server. */
     private static final int EVENT_BYTES = 1024;
-
-    /** Scripts for 1.2.0 and earlier read longer messages from {@code status.details}. */
-    private static final int DETAILS_ABOVE = 200;
 
     /** Leaves room in an Event for the problem and its remedy. */
     private static final int QUOTE_LENGTH = 600;
@@ -50,26 +42,6 @@ public final class Brief {
         return text.substring(0, text.offsetByCodePoints(0, half))
                 + GAP
                 + text.substring(text.offsetByCodePoints(text.length(), -half));
-    }
-
-    /** Returns the long messages for {@code status.details}; null if there are none. */
-    public static List<ConditionDetail> details(Collection<StatusCondition> conditions) {
-        List<ConditionDetail> details = conditions.stream()
-                .filter(condition ->
-                        condition.message().length() > DETAILS_ABOVE && !GitOpsConditions.isCopy(condition))
-                .map(condition -> new ConditionDetail(condition.type(), condition.message()))
-                .toList();
-        return details.isEmpty() ? null : details;
-    }
-
-    /** Returns the details after one condition has changed. The plugin would otherwise show its previous message. */
-    public static List<ConditionDetail> replaceDetail(List<ConditionDetail> before, StatusCondition changed) {
-        List<ConditionDetail> details = Stream.concat(
-                        Stream.ofNullable(details(List.of(changed))).flatMap(List::stream),
-                        Stream.ofNullable(before).flatMap(List::stream).filter(detail -> !detail.getType()
-                                .equals(changed.type())))
-                .toList();
-        return details.isEmpty() ? null : details;
     }
 
     /** Cuts after a clause if one ends near the limit, so that no partial command remains; otherwise after a word. */

@@ -58,11 +58,6 @@ public final class GitOpsConditions {
                 unapplied.stream().findFirst());
     }
 
-    /** Returns whether the condition repeats the message of another condition. */
-    static boolean isCopy(StatusCondition condition) {
-        return condition.is(Stalled.TYPE) || condition.is(Reconciling.TYPE);
-    }
-
     private static StatusCondition copy(ConditionType type, StatusCondition cause) {
         return new StatusCondition(type.name(), type.bad(), cause.reason(), cause.message());
     }

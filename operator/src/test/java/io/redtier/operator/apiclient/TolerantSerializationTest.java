@@ -79,6 +79,19 @@ class TolerantSerializationTest {
     }
 
     @Test
+    void aStoredStatusWithDetailsIsReadAndWrittenWithoutThem() {
+        RedisCluster cluster = json.unmarshal(
+                cluster(
+                        "'replicas': 2}, 'status': {'details': [{'type': 'Ready', 'message': 'a copy'}], 'lastPrimary': 'shop-1'"),
+                RedisCluster.class);
+
+        assertThat(UnreadableFields.problem(cluster)).isEmpty();
+        assertThat(json.asJson(cluster.getStatus()))
+                .contains("\"lastPrimary\":\"shop-1\"")
+                .doesNotContain("details");
+    }
+
+    @Test
     void everyEdgeIsReadAndEveryNumberThatTheSchemaAllowsFitsItsJavaType() throws Exception {
         List<String> unbounded = new ArrayList<>();
         for (Class<? extends HasMetadata> kind : SchemaEdges.KINDS) {

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.RateLimitPolicy;
@@ -207,19 +206,19 @@ class OfflineVerdictsMockTest {
         List<Finding> errors = findings.stream().filter(Finding::isError).toList();
         if (accepted.getStatus().equals("True")) {
             assertThat(errors).isEmpty();
-            List<String> parts = List.of(message(status, accepted).split("; note: ", -1));
+            List<String> parts = List.of(accepted.getMessage().split("; note: ", -1));
             assertConsistsOf(String.join("; ", parts.subList(1, parts.size())), findings, "Recommendation");
             assertConsistsOf(
                     parts.get(0).replaceFirst("^the policy is valid(; warning: )?", ""),
                     findings,
                     "AcceptedWithWarning");
         } else if (accepted.getReason().equals("Invalid")) {
-            assertConsistsOf(message(status, accepted), errors, "Invalid");
+            assertConsistsOf(accepted.getMessage(), errors, "Invalid");
         } else {
             // The operator reports only the first workload that rejects the policy.
             assertThat(errors)
                     .map(error -> error.reason() + ": " + error.message())
-                    .contains(accepted.getReason() + ": " + message(status, accepted));
+                    .contains(accepted.getReason() + ": " + accepted.getMessage());
         }
         assertThat(findings.stream()
                         .filter(finding -> finding.severity() == Finding.Severity.warning)
@@ -228,7 +227,7 @@ class OfflineVerdictsMockTest {
                         .map(finding -> finding.reason() + ": " + finding.message()))
                 .containsExactlyInAnyOrderElementsOf(status.getConditions().stream()
                         .filter(condition -> WARNING_CONDITIONS.contains(condition.getType()))
-                        .map(condition -> condition.getReason() + ": " + message(status, condition))
+                        .map(condition -> condition.getReason() + ": " + condition.getMessage())
                         .toList());
     }
 
@@ -260,15 +259,6 @@ class OfflineVerdictsMockTest {
                 .filter(condition -> condition.getType().equals(type))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static String message(PolicyStatus status, Condition condition) {
-        return Stream.ofNullable(status.getDetails())
-                .flatMap(List::stream)
-                .filter(detail -> detail.getType().equals(condition.getType()))
-                .map(ConditionDetail::getMessage)
-                .findFirst()
-                .orElse(condition.getMessage());
     }
 
     private Stream<PolicyDocument> published(String namespace) {

@@ -5,7 +5,6 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -15,7 +14,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -122,19 +120,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     public Optional<Condition> condition(String type) {
-        RedisClusterStatus status = status();
-        return Conditions.find(status.getConditions(), type).map(condition -> new ConditionBuilder(condition)
-                .withMessage(wholeMessage(status, condition))
-                .build());
-    }
-
-    /** With what the status has in its details. */
-    public static String wholeMessage(RedisClusterStatus status, Condition condition) {
-        return Optional.ofNullable(status.getDetails()).orElse(List.of()).stream()
-                .filter(detail -> detail.getType().equals(condition.getType()))
-                .map(ConditionDetail::getMessage)
-                .findFirst()
-                .orElse(condition.getMessage());
+        return Conditions.find(status().getConditions(), type);
     }
 
     public void awaitCondition(String type, String status, String reason) {

@@ -82,8 +82,8 @@ class FirstForkIT {
             try (Jedis redis = shop.connectTo(shop.status().getNodes().get(0))) {
                 assertThat(redis.set("{b}1", "accepted")).isEqualTo("OK");
             }
-            String message = ClusterUnderTest.wholeMessage(
-                    shop.status(), shop.condition("ConfigurationApplied").orElseThrow());
+            String message =
+                    shop.condition("ConfigurationApplied").orElseThrow().getMessage();
             shop.annotate("redtier.io/approve", message.substring(message.lastIndexOf('=') + 1));
             shop.awaitApplied();
             assertThat(shop.pods(Labels.REDIS)).hasSize(6);

@@ -15,18 +15,12 @@ import java.util.Optional;
  */
 public final class ModelFiles<T> {
 
-    /** The scripts of 1.1.0 and earlier let Redis load the old append-only file. */
-    private static final boolean SCRIPTS_LOAD_SNAPSHOT =
-            ModelFiles.class.getResource("/redtier/rediscluster/incomplete-files.sh") != null;
-
-    private T oldFile;
     private T snapshot;
     private int rewriteLeft;
     private boolean marked;
 
     /** Records a full sync, after which the first rewrite takes this many steps of the model's time. */
-    public void synced(T before, T received, int rewriteSteps) {
-        oldFile = isRewriting() ? oldFile : before;
+    public void synced(T received, int rewriteSteps) {
         snapshot = received;
         rewriteLeft = rewriteSteps;
         marked = false;
@@ -46,8 +40,8 @@ public final class ModelFiles<T> {
             return Optional.empty();
         }
         rewriteLeft = 0;
-        marked = SCRIPTS_LOAD_SNAPSHOT;
-        return Optional.of(marked ? snapshot : oldFile);
+        marked = true;
+        return Optional.of(snapshot);
     }
 
     /** Returns whether the volume has the marker incomplete-after-sync. */

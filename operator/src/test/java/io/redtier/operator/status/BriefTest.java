@@ -3,7 +3,6 @@ package io.redtier.operator.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.crds.ConditionDetail;
 import io.redtier.operator.rediscluster.plan.PodSentences;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -50,17 +49,6 @@ class BriefTest {
                     .doesNotContain("To ", "kubectl")
                     .endsWith("the full text)");
         }
-    }
-
-    @Test
-    void detailsRepeatLongMessages() {
-        String text = "x".repeat(200) + ". " + COMMAND;
-
-        assertThat(Brief.details(List.of(
-                        TestConditions.isTrue("Ready", "Serving", "short"),
-                        TestConditions.isTrue("Degraded", "DataAtRisk", text),
-                        TestConditions.isTrue("Stalled", "DataAtRisk", text))))
-                .containsExactly(new ConditionDetail("Degraded", text));
     }
 
     @Test

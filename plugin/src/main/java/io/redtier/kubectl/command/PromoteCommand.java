@@ -181,8 +181,7 @@ final class PromoteCommand extends ClusterCommand {
                     return Optional.of(current)
                             .filter(any ->
                                     current.at("/status/observedGeneration").asLong() >= generation
-                                            && entry(current, "conditions", PROMOTED)
-                                                    .isMissingNode());
+                                            && condition(current, PROMOTED).isMissingNode());
                 },
                 "the request is withdrawn, but the source may still reject writes; see: kubectl redtier status " + name,
                 () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
@@ -214,7 +213,7 @@ final class PromoteCommand extends ClusterCommand {
 
     /** Prints what the promotion waits for whenever that changes, and returns the result when it is complete. */
     private Optional<String> progress(JsonNode cluster, long generation, Terminal terminal) {
-        JsonNode condition = entry(cluster, "conditions", PROMOTED);
+        JsonNode condition = condition(cluster, PROMOTED);
         String message = message(cluster, PROMOTED);
         if (isPromoted(cluster)) {
             String pause = status(cluster, "writePauseMillis");
@@ -247,16 +246,13 @@ final class PromoteCommand extends ClusterCommand {
         return cluster.at("/status/source").path(field).asText();
     }
 
-    /** Returns the whole message of a condition. */
+    /** Returns the message of a condition. */
     private static String message(JsonNode cluster, String type) {
-        return entry(cluster, "details", type)
-                .path("message")
-                .asText(entry(cluster, "conditions", type).path("message").asText());
+        return condition(cluster, type).path("message").asText();
     }
 
-    /** Returns the entry of a type in a list of the status. */
-    private static JsonNode entry(JsonNode cluster, String list, String type) {
-        for (JsonNode entry : cluster.path("status").path(list)) {
+    private static JsonNode condition(JsonNode cluster, String type) {
+        for (JsonNode entry : cluster.at("/status/conditions")) {
             if (entry.path("type").asText().equals(type)) {
                 return entry;
             }

@@ -7,7 +7,6 @@ import io.redtier.crds.policy.QueueStatus;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
-import io.redtier.kubectl.kube.PluginFailure;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -54,19 +53,12 @@ abstract class QueuePauseCommand extends ClusterCommand {
         // Null removes the field.
         patch.putObject("spec").putObject("queues").putObject(target.queue).put("paused", pause ? Boolean.TRUE : null);
         kubectl.run(List.of("patch", Kind.CachePolicy.resource(), target.policy, "--type=merge", "--patch=" + patch));
-        QueueStatus status = patience.await(
+        patience.await(
                 () -> applied(target.get(kubectl)),
                 "the change is not in effect in all instances yet; see: kubectl redtier explain policy "
                         + target.policy,
                 () -> new OperatorCheck(kubectl, terminal).outdated());
         terminal.out().println((pause ? "paused: " : "resumed: ") + target.queue);
-        if (status.getInstancesIgnoringPause() != null) {
-            throw new PluginFailure(
-                    ExitCode.NOT_WELL,
-                    "these instances are too old to obey the pause, and keep running jobs: "
-                            + String.join(", ", status.getInstancesIgnoringPause())
-                            + "; upgrade them to version 1.1.0, or stop them");
-        }
         return ExitCode.OK;
     }
 

@@ -111,9 +111,6 @@ final class QueueStatusCommand extends ClusterCommand {
         if (Boolean.TRUE.equals(queue.getThrottled())) {
             notes.add("held back by its rate");
         }
-        if (queue.getInstancesIgnoringPause() != null) {
-            notes.add("too old to pause: " + String.join(", ", queue.getInstancesIgnoringPause()));
-        }
         if (queue.getDeletedDeadLetters() != null) {
             notes.add(queue.getDeletedDeadLetters() + " dead letters deleted");
         }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.crds.ClusterKind;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.ConditionCatalog;
 import io.redtier.crds.conditions.ConditionType;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
@@ -91,7 +90,7 @@ public record PolicySummary(
                                 .type(condition.getType())
                                 .filter(ConditionType::isInformational)
                                 .isEmpty())
-                        .map(condition -> state(status, condition))
+                        .map(PolicySummary::state)
                         .toList());
     }
 
@@ -122,16 +121,12 @@ public record PolicySummary(
     }
 
     /** A condition that is bad if True exists only while something is wrong. */
-    private static State state(PolicyStatus status, Condition condition) {
+    private static State state(Condition condition) {
         String type = condition.getType();
         return new State(
                 type,
                 condition.getReason(),
-                Optional.ofNullable(status.getDetails()).orElse(List.of()).stream()
-                        .filter(detail -> type.equals(detail.getType()))
-                        .map(ConditionDetail::getMessage)
-                        .findFirst()
-                        .orElse(condition.getMessage()),
+                condition.getMessage(),
                 "True".equals(condition.getStatus())
                         && ConditionCatalog.POLICY
                                 .type(type)

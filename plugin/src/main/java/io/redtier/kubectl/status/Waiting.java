@@ -2,7 +2,6 @@ package io.redtier.kubectl.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.Reason.Actor;
 import io.redtier.crds.conditions.RequiredAction;
 import io.redtier.crds.rediscluster.ApprovalSentence;
@@ -40,7 +39,7 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .sorted(Comparator.comparing(one -> !RequiredAction.actor(one).equals(Optional.of(Actor.USER))))
                 .toList();
         for (Condition condition : conditions) {
-            String message = message(status, condition);
+            String message = Optional.ofNullable(condition.getMessage()).orElse("");
             Optional<Actor> actor = RequiredAction.actor(condition);
             if (actor.isPresent() && told.add(message)) {
                 List<Approval> approvals = Approval.of(status, condition.getReason(), message);
@@ -61,15 +60,6 @@ public record Waiting(String on, String reason, String message, List<Approval> a
                 .sorted(Comparator.comparing((Waiting one) -> !one.on.equals(PERSON))
                         .thenComparing(one -> one.on.isEmpty()))
                 .toList();
-    }
-
-    /** The conditions of a message that is long have only a part of it. */
-    private static String message(RedisClusterStatus status, Condition condition) {
-        return Optional.ofNullable(status.getDetails()).orElse(List.of()).stream()
-                .filter(detail -> condition.getType().equals(detail.getType()))
-                .map(ConditionDetail::getMessage)
-                .findFirst()
-                .orElse(Optional.ofNullable(condition.getMessage()).orElse(""));
     }
 
     private static String on(Actor actor, boolean hasApproval) {

@@ -105,15 +105,14 @@ class QueueCommandsMockTest extends CommandFixture {
     }
 
     @Test
-    void aPauseNamesTheInstancesThatIgnoreIt() {
-        reportStatus(
-                "{observedGeneration: 9, queues: [{name: mails, waiting: 1000, paused: true, instancesIgnoringPause: [old-0]}]}");
+    void pausesAQueue() {
+        reportStatus("{observedGeneration: 9, queues: [{name: mails, waiting: 1000, paused: true}]}");
 
-        assertThat(exitsWith(3, "queue", "pause", "mail", "mails", "--yes").err())
-                .contains("too old to obey the pause", "old-0");
+        assertThat(exitsWith(0, "queue", "pause", "mail", "mails", "--yes").out())
+                .contains("paused: mails");
 
         assertThat(stored().getSpec().getQueues().get("mails").getPaused()).isTrue();
-        assertThat(exitsWith(0, "queue", "status", "mail").out()).contains("1000", "paused; too old to pause: old-0");
+        assertThat(exitsWith(0, "queue", "status", "mail").out()).contains("1000", "paused");
     }
 
     @Test

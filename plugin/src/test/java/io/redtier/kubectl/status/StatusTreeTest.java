@@ -67,12 +67,13 @@ class StatusTreeTest {
               conditions:
                 - {type: Ready, status: "True", reason: Serving, message: 2 primaries take writes}
                 - {type: PodsSpread, status: "False", reason: OneNode, message: all on one machine}
-                - {type: Degraded, status: "True", reason: TwoHistories, message: short ...}
-              details:
                 - type: Degraded
+                  status: "True"
+                  reason: TwoHistories
                   message: "big-3 has keys. To erase big-3; its 5 keys are lost then: kubectl annotate rdc big -n\\
                     \\ shop --overwrite redtier.io/approve=3f2a90c41d. To give it slots: kubectl annotate rdc big -n\\
                     \\ shop --overwrite redtier.io/approve=00000000aa"
+              details: [{type: Degraded, message: a stored copy}]
             """)).isEqualTo("""
                             shop/big  Cluster  Degraded
                             ├─ shard 0  slots 0-8191

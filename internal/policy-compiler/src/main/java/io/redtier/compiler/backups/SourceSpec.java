@@ -25,7 +25,7 @@ public final class SourceSpec {
         if (spec.get("config") instanceof ObjectNode config) {
             config.remove(List.of("primaryauth", "primaryuser"));
         }
-        // The CRDs before 1.4.0 reject the placeholder in a new RedisCluster.
+        // This stored value means unset, so a restored RedisCluster does not need it.
         if (spec.at("/backup/retention") instanceof ObjectNode retention
                 && retention.path("count").asInt() == RetentionSpec.UNSET_COUNT) {
             retention.remove("count");

@@ -39,7 +39,7 @@ final class Link implements AutoCloseable {
      * Hides the link from the source's sentinels. Other operators reset sentinels that know an unexpected replica, and a
      * sentinel that was just reset cannot fail over. INFO shows {@code ip=0.0.0.0,redtier-relay-port=-1,port=0}. A
      * sentinel takes the first text that ends in {@code port=}, and silently skips a negative port. Announcing that port
-     * itself would break readers that parse the field, including version 0.3.0, which recognizes a link by port 0.
+     * itself would break readers that parse the field.
      */
     private static final String ANNOUNCED_ADDRESS = "0.0.0.0,redtier-relay-port=-1";
 

@@ -17,7 +17,6 @@ import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.PublishedDocument;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.ServiceHealth;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;
 import io.redtier.runtime.document.Workload;
@@ -94,7 +93,6 @@ public final class PolicyStatuses {
                 conditions,
                 policy.metadata().generation(),
                 now));
-        status.setDetails(Brief.details(conditions));
         return status;
     }
 

@@ -64,7 +64,7 @@ public record ConfigChange(
             long generation) {
         Set<String> starters = new TreeSet<>(Directives.AT_START);
         starters.addAll(names(notes.get(LEARNED)));
-        DefaultDirectives.KEPT_AFTER_ROLLBACK.forEach(starters::remove);
+        DefaultDirectives.ALWAYS_LIVE.forEach(starters::remove);
         starters.addAll(learned);
         SortedMap<String, String> wanted = new TreeMap<>(live);
         SortedMap<String, String> atStart = new TreeMap<>();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -29,9 +28,8 @@ public record DefaultDirectives(ReplicationBuffers buffers, Optional<Long> backl
     private static final List<String> LAZY_FREEING = List.of(
             "lazyfree-lazy-expire", "lazyfree-lazy-server-del", "lazyfree-lazy-user-del", "lazyfree-lazy-user-flush");
 
-    /** Versions before 1.1.0 may restart Redis to reset these, unless {@link ConfigChange#LEARNED} names them. */
-    static final List<String> KEPT_AFTER_ROLLBACK = Stream.concat(
-                    LAZY_FREEING.stream(), Stream.of(ReplicationBuffers.BACKLOG))
+    /** Directives that never need a restart, although a stored {@link ConfigChange#LEARNED} may name them. */
+    static final List<String> ALWAYS_LIVE = Stream.concat(LAZY_FREEING.stream(), Stream.of(ReplicationBuffers.BACKLOG))
             .toList();
 
     /** Returns the defaults of a RedisCluster without pods. */
@@ -95,22 +93,8 @@ public record DefaultDirectives(ReplicationBuffers buffers, Optional<Long> backl
         return all;
     }
 
-    /**
-     * Adds the annotations of the defaults.
-     *
-     * @param config {@code spec.config}, whose directives an earlier version would move into the pod template if they were named
-     */
-    public AcceptedConfig recordIn(AcceptedConfig accepted, Map<String, String> config) {
-        Set<String> names = ConfigChange.names(accepted.notes().get(ConfigChange.LEARNED));
-        KEPT_AFTER_ROLLBACK.stream()
-                .filter(name -> accepted.live().containsKey(name) && !config.containsKey(name))
-                .forEach(names::add);
-        return recordBacklog(
-                names.isEmpty() ? accepted : accepted.withNote(ConfigChange.LEARNED, String.join(",", names)));
-    }
-
     /** Records what the backlog waits for. If it is due but no Redis node could be asked, any {@code maxmemory} will do. */
-    private AcceptedConfig recordBacklog(AcceptedConfig accepted) {
+    public AcceptedConfig recordIn(AcceptedConfig accepted) {
         return accepted.live().containsKey(ReplicationBuffers.BACKLOG)
                 ? accepted
                 : accepted.withNote(BACKLOG_AFTER, String.valueOf(backlogAfter.orElse(0L)));

@@ -69,10 +69,10 @@ public record AddedMetadata(Map<String, String> labels, Map<String, String> anno
         return new AddedMetadata(labels, all);
     }
 
-    /** Returns a copy with this label, or without it if {@code value} is null. */
+    /** Returns a copy with this label. */
     AddedMetadata withLabel(String key, String value) {
         Map<String, String> all = copy(labels);
-        all.compute(key, (same, previous) -> value);
+        all.put(key, value);
         return new AddedMetadata(all, annotations);
     }
 

@@ -46,15 +46,12 @@ public final class LiveMetadata {
 
     /**
      * Returns a JSON merge patch that sets {@link Labels#BUDGET} on this version of a pod, or removes the label if {@code value}
-     * is null. The label is recorded as added, so that an older operator removes it after a rollback. Pure.
+     * is null. Pure.
      */
     public static String budgetPatch(Pod pod, String value) {
-        ObjectMeta metadata = pod.getMetadata();
-        ObjectNode patch = json(AddedMetadata.recordedIn(metadata)
-                .withLabel(Labels.BUDGET, value)
-                .patch(metadata, NOTHING));
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.withObjectProperty("metadata")
-                .put("resourceVersion", metadata.getResourceVersion())
+                .put("resourceVersion", pod.getMetadata().getResourceVersion())
                 .withObjectProperty("labels")
                 .put(Labels.BUDGET, value);
         return patch.toString();
@@ -107,8 +104,8 @@ public final class LiveMetadata {
         return Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component)
                 ? AddedMetadata.of(cluster)
                         .withDefaults(NodeAutoscalers.annotations(cluster, pod))
-                        .withLabel(Labels.BUDGET, metadata.getLabels().get(Labels.BUDGET))
-                        .patch(metadata, AddedMetadata.ofPodTemplate(cluster))
+                        // The budget label belongs to node drains, even if the pod records it as added.
+                        .patch(metadata, AddedMetadata.ofPodTemplate(cluster).withLabel(Labels.BUDGET, ""))
                 : protection(cluster, pod);
     }
 

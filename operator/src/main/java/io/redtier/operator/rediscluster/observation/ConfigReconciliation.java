@@ -1,8 +1,8 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.network.Zones;
@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Reconciles Redis' directives on running nodes; one object for each reconciliation. Not thread-safe. */
 public final class ConfigReconciliation {
@@ -185,12 +184,9 @@ public final class ConfigReconciliation {
                 ? change.withPreviousDirectives()
                 : NodeConfig.change(cluster, context, tls.on(), defaults, synced.learned())
                         .withEarlierValues(readings.all().values());
-        AcceptedConfig untold = defaults.recordIn(
-                AcceptedConfig.of(
-                        taken,
-                        synced.everywhere()
-                                && nodes.size() == observation.nodes().size()),
-                ClusterSpec.config(cluster));
+        AcceptedConfig untold = defaults.recordIn(AcceptedConfig.of(
+                taken,
+                synced.everywhere() && nodes.size() == observation.nodes().size()));
         AcceptedConfig accepted = tls.since()
                 .map(at -> untold.withNote(TlsMove.SINCE, at.toString()))
                 .orElse(untold);
@@ -204,12 +200,7 @@ public final class ConfigReconciliation {
                 .filter(ConfigurationApplied.REFUSED::matches)
                 .filter(condition -> Objects.equals(
                         condition.getObservedGeneration(), cluster.getMetadata().getGeneration()))
-                .map(condition -> Stream.ofNullable(cluster.getStatus().getDetails())
-                        .flatMap(List::stream)
-                        .filter(detail -> detail.getType().equals(condition.getType()))
-                        .map(ConditionDetail::getMessage)
-                        .findFirst()
-                        .orElse(condition.getMessage()))
+                .map(Condition::getMessage)
                 .filter(LiveConfigSync::isRefusal);
     }
 

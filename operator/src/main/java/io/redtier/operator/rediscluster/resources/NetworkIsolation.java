@@ -62,7 +62,7 @@ public final class NetworkIsolation implements ConditionSource {
         Optional<Boolean> given =
                 Optional.ofNullable(cluster.getSpec().getNetworkPolicy()).map(NetworkPolicySpec::getEnabled);
         List<Condition> before = ClusterSpec.conditions(cluster);
-        // An earlier operator, which knows no such condition, leaves the object alone.
+        // A stored status may lack the condition although the NetworkPolicy exists.
         return given.orElseGet(() -> NetworkIsolated.TYPE
                 .findIn(before)
                 .map(condition -> !NetworkIsolated.NETWORK_OPEN.matches(condition)

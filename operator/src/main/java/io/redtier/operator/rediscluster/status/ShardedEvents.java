@@ -1,7 +1,6 @@
 package io.redtier.operator.rediscluster.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.rediscluster.NodeRole;
@@ -74,13 +73,9 @@ final class ShardedEvents {
     }
 
     private static boolean hasSplitSlots(RedisClusterStatus status) {
-        return Stream.concat(
-                        Stream.ofNullable(status.getConditions())
-                                .flatMap(List::stream)
-                                .map(Condition::getMessage),
-                        Stream.ofNullable(status.getDetails())
-                                .flatMap(List::stream)
-                                .map(ConditionDetail::getMessage))
+        return Stream.ofNullable(status.getConditions())
+                .flatMap(List::stream)
+                .map(Condition::getMessage)
                 .anyMatch(message -> message != null && message.contains(ShardsHealth.MIGRATING));
     }
 

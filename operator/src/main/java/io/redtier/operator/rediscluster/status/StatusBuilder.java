@@ -27,7 +27,6 @@ import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.plan.Step.Monitor;
 import io.redtier.operator.rediscluster.upgrade.EndOfSupport;
 import io.redtier.operator.rediscluster.upgrade.RunningServer;
-import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.GitOpsConditions;
 import java.time.Instant;
@@ -95,7 +94,6 @@ final class StatusBuilder {
                 .ifPresent(conditions::add);
         GitOpsConditions.ofCluster(conditions).ifPresent(conditions::add);
         status.setConditions(Conditions.merge(before.getConditions(), conditions, generation, now));
-        status.setDetails(Brief.details(conditions));
         Optional<NodeView> primary = found.primary();
         status.setCurrentPrimary(primary.map(NodeView::pod).orElse(null));
         status.setLastPrimary(primary.map(NodeView::pod)
@@ -125,14 +123,13 @@ final class StatusBuilder {
         return status;
     }
 
-    /** The status that there is, but without a phase, and Ready is Unknown; empty unless that was true. */
+    /** Returns the present status with an Unknown phase and Ready condition; empty unless Ready was True. */
     static Optional<RedisClusterStatus> outdated(RedisCluster cluster, String why, Instant now) {
         return Optional.ofNullable(cluster.getStatus())
                 .filter(before -> Ready.TYPE.isTrueIn(before.getConditions()))
-                // Not Unknown: an earlier operator that takes over again could not read any RedisCluster.
                 .map(before -> notReady(
                         before,
-                        null,
+                        Phase.Unknown,
                         Ready.NOT_OBSERVED.with(
                                 "the operator has not checked the Redis nodes recently, so this status may be stale: "
                                         + why),
@@ -160,7 +157,6 @@ final class StatusBuilder {
         status.setConditions(before.getConditions().stream()
                 .map(condition -> condition.getType().equals(ready.type()) ? merged : condition)
                 .toList());
-        status.setDetails(Brief.replaceDetail(before.getDetails(), ready));
         return status;
     }
 

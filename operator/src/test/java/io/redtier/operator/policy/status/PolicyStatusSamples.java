@@ -16,7 +16,6 @@ import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.compiler.rules.Targets;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.CurrentReports;
@@ -32,7 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A policy with its publications and reports, and the status that follows from them. */
 public final class PolicyStatusSamples {
@@ -87,12 +85,6 @@ public final class PolicyStatusSamples {
         Condition condition = Conditions.find(status.getConditions(), type).orElseThrow();
         assertThat(condition.getStatus()).isEqualTo(value);
         assertThat(condition.getReason()).isEqualTo(reason);
-        String whole = Stream.ofNullable(status.getDetails())
-                .flatMap(List::stream)
-                .filter(detail -> detail.getType().equals(type))
-                .map(ConditionDetail::getMessage)
-                .findFirst()
-                .orElse(condition.getMessage());
-        assertThat(whole).isEqualTo(message);
+        assertThat(condition.getMessage()).isEqualTo(message);
     }
 }

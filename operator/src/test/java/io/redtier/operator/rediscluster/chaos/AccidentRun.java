@@ -303,7 +303,7 @@ final class AccidentRun {
         RedisClusterStatus status = shop.status();
         return Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
                 .map(condition -> condition.getType() + "=" + condition.getStatus() + " " + condition.getReason() + ": "
-                        + ClusterUnderTest.wholeMessage(status, condition))
+                        + condition.getMessage())
                 .toList();
     }
 

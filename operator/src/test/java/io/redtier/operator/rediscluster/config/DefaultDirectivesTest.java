@@ -8,7 +8,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.resize.SizedPods;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
@@ -81,34 +80,23 @@ class DefaultDirectivesTest {
     }
 
     @Test
-    void anOperatorWithoutTheseDefaultsResetsThemWithoutARestart() {
-        ConfigChange rollback = ConfigChange.of(
-                RedisConf.live(cluster, Map.of()),
-                ClusterSpec.config(cluster),
-                NodeConfig.initial(cluster).live(),
-                Map.of(),
-                Set.of(),
-                7);
+    void defaultsThatAStoredAnnotationNamesRestartNothing() {
+        AcceptedConfig current = reconcile(NodeConfig.initial(cluster), "1000Mi", "1000Mi");
+        AcceptedConfig stored = current.withNote(
+                ConfigChange.LEARNED,
+                "lazyfree-lazy-expire,lazyfree-lazy-server-del,lazyfree-lazy-user-del,lazyfree-lazy-user-flush,repl-backlog-size");
 
-        assertThat(rollback.restart()).isEmpty();
-        assertThat(rollback.returning()).hasSize(6);
-    }
+        assertThat(current.notes()).doesNotContainKey(ConfigChange.LEARNED);
+        assertThat(reconcile(stored, "1000Mi", "1000Mi")).isEqualTo(current);
 
-    /** The Kubernetes case {@code upgrade-from-1.0.0} rolls back to an operator that needs this. */
-    @Test
-    void namesTheDefaultsForEarlierVersionsAndStillChangesThemAtRuntime() {
-        AcceptedConfig first = reconcile(NodeConfig.initial(cluster), "1000Mi", "1000Mi");
-        assertThat(ConfigChange.names(first.notes().get(ConfigChange.LEARNED)))
-                .hasSize(5)
-                .contains("lazyfree-lazy-expire", ReplicationBuffers.BACKLOG);
+        cluster.getSpec().setConfig(Map.of("lazyfree-lazy-expire", "no", ReplicationBuffers.BACKLOG, "5mb"));
+        AcceptedConfig edited = reconcile(stored, "1000Mi", "1000Mi");
 
-        cluster.getSpec().setConfig(Map.of("lazyfree-lazy-expire", "no"));
-        AcceptedConfig second = reconcile(first, "1000Mi", "1000Mi");
-
-        assertThat(second.atStart()).isEmpty();
-        assertThat(second.restart()).isEmpty();
-        assertThat(second.live()).containsEntry("lazyfree-lazy-expire", "no");
-        assertThat(second.notes().get(ConfigChange.LEARNED)).doesNotContain("lazyfree-lazy-expire");
+        assertThat(edited.atStart()).isEmpty();
+        assertThat(edited.restart()).isEmpty();
+        assertThat(edited.live())
+                .containsEntry("lazyfree-lazy-expire", "no")
+                .containsEntry(ReplicationBuffers.BACKLOG, "5mb");
     }
 
     private AcceptedConfig reconcile(AcceptedConfig before, String specified, String running) {
@@ -121,7 +109,6 @@ class DefaultDirectivesTest {
                 ConfigurationMap.desired(cluster, 1, before));
         DefaultDirectives defaults = NodeConfig.defaults(cluster, context, Map.of());
         return defaults.recordIn(
-                AcceptedConfig.of(NodeConfig.change(cluster, context, false, defaults, Set.of()), true),
-                ClusterSpec.config(cluster));
+                AcceptedConfig.of(NodeConfig.change(cluster, context, false, defaults, Set.of()), true));
     }
 }

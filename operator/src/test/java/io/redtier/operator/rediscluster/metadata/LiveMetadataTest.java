@@ -178,17 +178,20 @@ class LiveMetadataTest {
     }
 
     @Test
-    void theBudgetLabelStaysAndIsRecordedSoThatAnOlderOperatorRemovesIt() {
+    void theBudgetLabelStaysEvenIfThePodRecordsItAsAdded() {
         common("labels: {team: shop}");
         Pod pod = pod(Labels.REDIS);
         pod.getMetadata().setAnnotations(annotations(cluster, pod));
-        ObjectMeta patch = Serialization.unmarshal(LiveMetadata.budgetPatch(pod, Labels.IN_SYNC), Pod.class)
+        ObjectMeta patch = Serialization.unmarshal(LiveMetadata.budgetPatch(pod, Labels.LAST_COPY), Pod.class)
                 .getMetadata();
-        assertThat(patch.getAnnotations()).isEqualTo(Map.of("redtier.io/added-labels", Labels.BUDGET + ",team"));
-
+        assertThat(patch.getLabels()).isEqualTo(Map.of(Labels.BUDGET, Labels.LAST_COPY));
         pod.getMetadata().getLabels().putAll(patch.getLabels());
-        pod.getMetadata().getAnnotations().putAll(patch.getAnnotations());
+        pod.getMetadata().getLabels().put("team", "shop");
         assertThat(LiveMetadata.patch(cluster, pod)).isEmpty();
+
+        pod.getMetadata().getAnnotations().put("redtier.io/added-labels", Labels.BUDGET + ",team");
+        assertThat(LiveMetadata.patch(cluster, pod))
+                .isEqualTo(Map.of("annotations", Map.of("redtier.io/added-labels", "team")));
     }
 
     @Test

@@ -73,9 +73,6 @@ class VolumeCleanupIT {
         leave(volume, List.of("dump.rdb"));
         leave(volume, PARTIAL);
         assertThat(pair.isReady(PRIMARY)).isTrue();
-        assertThat(files(volume)).doesNotContainAnyElementsOf(PARTIAL);
-
-        leave(volume, PARTIAL);
         pair.crash(PRIMARY);
         assertThat(files(volume))
                 .doesNotContainAnyElementsOf(PARTIAL)

@@ -37,7 +37,7 @@ class OutdatedStatusTest {
         RedisClusterStatus old =
                 StatusBuilder.outdated(cluster, "it fails", NOW).orElseThrow();
 
-        assertThat(old.getPhase()).as("what earlier operators can read").isNull();
+        assertThat(old.getPhase()).isEqualTo(Phase.Unknown);
         assertThat(old.getCurrentPrimary()).isEqualTo("shop-1");
         assertThat(old.getConditions())
                 .extracting(Condition::getType, Condition::getStatus, Condition::getReason)

@@ -12,7 +12,6 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.devcluster.apiserver.ApiServer;
 import io.redtier.devcluster.apiserver.ApiServerConfig;
 import io.redtier.operator.chart.Shell;
-import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.plan.ApprovalKind;
@@ -81,8 +80,8 @@ public final class PluginApprovals implements AutoCloseable {
                 .findFirst()
                 .orElseThrow();
         assertThat(status.getConditions())
-                .as("the sentence for earlier plugins")
-                .flatMap(condition -> ApprovalSentence.findIn(ClusterUnderTest.wholeMessage(status, condition)))
+                .as("the sentence in the message")
+                .flatMap(condition -> ApprovalSentence.findIn(condition.getMessage()))
                 .contains(new ApprovalSentence(request.getId(), request.getAllows()));
 
         Result result = run(request.getId(), situation);

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redtier.compiler.requests.FailoverRequest;
-import io.redtier.crds.ConditionDetail;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
@@ -22,7 +21,6 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.ClientAccess;
-import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
@@ -192,18 +190,6 @@ class StatusBuilderTest {
                 .contains(new NewEvent(ClusterEvent.PRIMARY_CHANGED, "the primary changed from shop-0 to shop-1"));
         assertThat(ClusterEvents.between(down, formed, List.of()))
                 .contains(new NewEvent(ClusterEvent.REPLICA_ATTACHED, "shop-1, shop-2 are in sync with shop-0"));
-    }
-
-    @Test
-    void anOutdatedStatusDropsThePreviousDetailOfReady() {
-        look(List.of(primary(0), replica(1, 0, 100), replica(2, 0, 100)), "10.0.0.0", ALL);
-        ConditionDetail other = new ConditionDetail("PodsSpread", "on one node");
-        cluster.getStatus().setDetails(List.of(new ConditionDetail("Ready", "shop-0 accepts writes"), other));
-
-        assertThat(StatusBuilder.outdated(cluster, "no leader", NOW)
-                        .orElseThrow()
-                        .getDetails())
-                .containsExactly(other);
     }
 
     @Test
@@ -379,7 +365,7 @@ class StatusBuilderTest {
     }
 
     private static String message(RedisClusterStatus status, String type) {
-        return ClusterUnderTest.wholeMessage(status, find(status, type));
+        return find(status, type).getMessage();
     }
 
     private static Condition find(RedisClusterStatus status, String type) {

@@ -196,7 +196,7 @@ final class RedisPod extends Pod {
         memory.clear();
         memory.or(snapshot.data());
         if (persistent) {
-            files.synced((BitSet) disk.clone(), snapshot.data(), rewriteTicks);
+            files.synced(snapshot.data(), rewriteTicks);
             fileTimes = new AofTimes(0, epochSeconds.getAsLong());
             store(memory);
         }
