@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Map;
@@ -65,7 +64,7 @@ class ZoneHintsMockTest {
                 redis.hset(
                         key,
                         id,
-                        new InstanceReport(
+                        CurrentReports.of(
                                         "catalog-" + id,
                                         document.generation(),
                                         document.revision(),

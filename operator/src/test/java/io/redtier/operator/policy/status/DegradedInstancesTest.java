@@ -22,7 +22,7 @@ class DegradedInstancesTest {
 
     private static InstanceReport report(String instance, String nodes) {
         String json = "{'instance': '" + instance + "', 'generation': 3, 'revision': '" + REVISION
-                + "', 'unusableNodes': [" + nodes + "]}";
+                + "', 'features': ['ignoreReloads'], 'unusableNodes': [" + nodes + "]}";
         return InstanceReport.read(json.replace('\'', '"')).orElseThrow();
     }
 
