@@ -204,9 +204,8 @@ final class AdviseCommand extends ClusterCommand {
                 patience,
                 request,
                 current -> answerTo(request.format(), current).filter(done),
-                () ->
-                        "the operator has not answered yet; it needs version 1.1.0 with its CRDs, and a reachable Redis. To resume,"
-                                + " run the command again without --for");
+                () -> "the operator has not answered yet; it needs a reachable Redis. To resume,"
+                        + " run the command again without --for");
     }
 
     private static Optional<RecordingStatus> answerTo(String request, JsonNode policy) {

@@ -71,7 +71,7 @@ final class ApproveCommand extends ClusterCommand {
         consent.require(terminal, "Approve this step: " + approval.describe() + "?");
         kubectl.annotate(Kind.RedisCluster, name, ApprovalSentence.ANNOTATION, id);
         patience.await(
-                () -> Optional.of(kubectl.get(Kind.RedisCluster, name)).filter(now -> isAccepted(cluster, now, status)),
+                () -> Optional.of(kubectl.get(Kind.RedisCluster, name)).filter(now -> isAccepted(now, status)),
                 "the annotation is set, but the operator has not accepted the approval yet"
                         + (isPaused(cluster) ? ", because spec.paused is set" : "") + "; see: " + status,
                 () -> new OperatorCheck(kubectl, terminal).outdated(cluster));
@@ -80,27 +80,17 @@ final class ApproveCommand extends ClusterCommand {
     }
 
     /** Returns false while the approval is pending, and fails if its request has disappeared for another cause. */
-    private boolean isAccepted(JsonNode before, JsonNode now, String statusCommand) {
+    private boolean isAccepted(JsonNode now, String statusCommand) {
         if (id.equals(now.at("/status/acceptedApproval").asText())) {
             return true;
         }
         if (ids(now).contains(id) || isPaused(now)) {
             return false;
         }
-        if (before.path("status").has("pendingApprovals")) {
-            throw new PluginFailure(
-                    ExitCode.NOT_FOUND,
-                    "the operator has not accepted the approval, because the RedisCluster has changed and the step is"
-                            + " no longer pending; see: " + statusCommand);
-        }
-        // Operators before 1.3.0 only stop asking.
-        if (!ids(before).containsAll(ids(now))) {
-            throw new PluginFailure(
-                    ExitCode.NOT_WELL,
-                    "the operator now asks for a different approval, and may not have accepted this one; see: "
-                            + statusCommand);
-        }
-        return true;
+        throw new PluginFailure(
+                ExitCode.NOT_FOUND,
+                "the operator has not accepted the approval, because the RedisCluster has changed and the step is"
+                        + " no longer pending; see: " + statusCommand);
     }
 
     private static boolean isPaused(JsonNode cluster) {

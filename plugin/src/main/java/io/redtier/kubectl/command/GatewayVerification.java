@@ -68,12 +68,12 @@ final class GatewayVerification {
                         .orElseThrow(() ->
                                 new PluginFailure(ExitCode.USAGE, "--client '" + client + "' is not an IP address"));
         JsonNode policy = policies.get();
-        // An older service would count the probes, and let them through to the app.
+        // Until a pod of the service reports, it is unknown whether probes would be counted and reach the app.
         if (!policy.at("/status/gateway").has("unknownHostChecks")) {
             throw new PluginFailure(
                     ExitCode.NOT_WELL,
-                    "no pod of the rate limit service has reported version 1.0.0 or later, which --verify needs; wait"
-                            + " for the condition Enforced, or upgrade the operator");
+                    "no pod of the rate limit service has reported yet, which --verify needs; wait for the"
+                            + " condition Enforced");
         }
         String id = Kubectl.namespace(policy) + "/" + Kubectl.name(policy);
         List<Finding> findings = Verification.run(target, id, signingKey(kubectl), expected);

@@ -94,7 +94,7 @@ final class OperatorCheck {
         }
     }
 
-    /** Versions before 1.0.0 do not name their Lease. Finding none proves nothing, because it is optional. */
+    /** Searches for the Lease if no status names it. Finding none proves nothing, because it is optional. */
     private Optional<String> search() {
         List<JsonNode> found;
         try {

@@ -35,7 +35,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             QueueCommand.class,
             GatewayCommand.class,
             ReportCommand.class,
-            PrepareRollbackCommand.class,
             CompletionCommand.class,
         })
 public final class RedtierCommand {

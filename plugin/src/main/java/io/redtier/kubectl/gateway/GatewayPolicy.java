@@ -76,7 +76,7 @@ public record GatewayPolicy(
         }
         JsonNode status = policy.at("/status/gateway");
         PolicyDocument document = documents.stream()
-                .filter(found -> found.gateway() != null && !routes(found, id).isEmpty() && status.has("host"))
+                .filter(found -> found.gateway() != null && !routes(found, id).isEmpty() && status.has("clusterDomain"))
                 .findFirst()
                 .orElseThrow(() -> notInEffect(policy));
         List<RouteEntry> routes = routes(document, id);
@@ -177,7 +177,7 @@ public record GatewayPolicy(
         return ServiceAddress.parse(
                         "status.gateway",
                         status.path("host").asText() + ":" + status.path(port).asText())
-                .inDomain(status.path("clusterDomain").asText(ServiceAddress.DEFAULT_DOMAIN));
+                .inDomain(status.path("clusterDomain").asText());
     }
 
     private static FailureMode failure(PolicyDocument document, Predicate<LimitEntry> which) {

@@ -9,20 +9,17 @@ import java.util.regex.Pattern;
  * Where a gateway reaches one port of the rate limit service.
  *
  * @param host a DNS name, an IPv4 address, or an IPv6 address in brackets
- * @param clusterDomain the DNS domain that completes a host name that ends in {@code .svc}
+ * @param clusterDomain the DNS domain that completes a host name that ends in {@code .svc}; null if unknown
  */
 public record ServiceAddress(String host, int port, String clusterDomain) {
-
-    /** Operators before version 1.0.0 report no domain. */
-    static final String DEFAULT_DOMAIN = "cluster.local";
 
     private static final Pattern FORM =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9]\\d{0,4})");
     private static final int HIGHEST_PORT = 65_535;
 
-    /** Creates an address in the default cluster domain. */
+    /** Creates an address without a cluster domain. */
     public ServiceAddress(String host, int port) {
-        this(host, port, DEFAULT_DOMAIN);
+        this(host, port, null);
     }
 
     /**
@@ -56,7 +53,7 @@ public record ServiceAddress(String host, int port, String clusterDomain) {
 
     /** Returns the address with the cluster domain, for programs that do not use DNS search domains. */
     ServiceAddress fullyQualified() {
-        return host.endsWith(".svc")
+        return clusterDomain != null && host.endsWith(".svc")
                 ? parse("status.gateway.clusterDomain", host + "." + clusterDomain + ":" + port)
                 : this;
     }

@@ -1,15 +1,13 @@
 package io.redtier.kubectl.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.redtier.crds.rediscluster.ApprovalSentence;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A step that the operator takes only after an approval. Operators before 1.3.0 report only its ID and description.
- * Immutable.
+ * A step that the operator takes only after an approval. Immutable.
  *
  * @param id the value for the annotation
  * @param what the step, such as "make shop-1 the primary; ..."
@@ -33,13 +31,8 @@ public record Approval(
                 .toList();
     }
 
-    /** Returns the approvals that belong to a condition. Its message is parsed only if the status lacks the fields. */
+    /** Returns the approvals that belong to a condition. */
     static List<Approval> of(RedisClusterStatus status, String reason, String message) {
-        if (status.getPendingApprovals() == null && status.getAcceptedApproval() == null) {
-            return ApprovalSentence.findIn(message).stream()
-                    .map(sentence -> new Approval(sentence.id(), sentence.allows(), null, null, null, null, null))
-                    .toList();
-        }
         return listedIn(status).stream()
                 .filter(approval -> Objects.equals(reason, approval.reason) || message.contains(approval.id))
                 .toList();

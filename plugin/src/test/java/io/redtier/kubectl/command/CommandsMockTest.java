@@ -103,6 +103,8 @@ class CommandsMockTest extends CommandFixture {
                   reason: DataAtRisk
                   lastTransitionTime: "2026-01-01T00:00:00Z"
                   message: "shop-1 has keys. To erase it: kubectl annotate rdc shop -n default --overwrite redtier.io/approve=0a1b2c3d4e"
+              pendingApprovals:
+              - {id: 0a1b2c3d4e, reason: DataAtRisk, allows: erase it}
             """, RedisCluster.class);
 
         assertThat(kubectl.run("approve", "shop").out()).isEqualTo("0a1b2c3d4e  erase it\n");
@@ -118,23 +120,16 @@ class CommandsMockTest extends CommandFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"0a1b2c3d4e-1, , 0", "evict-3f2a90c4, , 0", "resync-3f2a90c4, , 0", "0a1b2c3d4e, ffffffffff, 3"})
-    void anOlderOperatorAcceptsAnApprovalByAskingNoMore(String id, String next, int exitCode) {
-        String asking = SHOP + """
-                - type: Degraded
-                  status: "True"
-                  reason: DataAtRisk
-                  lastTransitionTime: "2026-01-01T00:00:00Z"
-                  message: "To continue: kubectl annotate rdc shop -n default --overwrite redtier.io/approve=ID. Or wait"
-            """;
-        report(asking.replace("=ID", "=" + id), RedisCluster.class);
+    @CsvSource({"acceptedApproval: evict-1, 0", "pendingApprovals: [], 4", "pendingApprovals: [{id: evict-2}], 4"})
+    void anApprovalSucceedsOnlyIfTheOperatorAcceptsIt(String next, int exitCode) {
+        report(SHOP + "  pendingApprovals: [{id: evict-1, reason: TooLarge, allows: evict}]\n", RedisCluster.class);
 
-        CompletableFuture<Result> result = kubectl.start("approve", "shop", id, "--yes");
+        CompletableFuture<Result> result = kubectl.start("approve", "shop", "evict-1", "--yes");
         eventually().until(() -> result.isDone() || annotation("redtier.io/approve") != null);
-        report(next == null ? SHOP : asking.replace("=ID", "=" + next), RedisCluster.class);
+        report(SHOP + "  " + next + "\n", RedisCluster.class);
 
         assertThat(result.join().exitCode()).isEqualTo(exitCode);
-        assertThat(annotation("redtier.io/approve")).isEqualTo(id);
+        assertThat(annotation("redtier.io/approve")).isEqualTo("evict-1");
     }
 
     @Test

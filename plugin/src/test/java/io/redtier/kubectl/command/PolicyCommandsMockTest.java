@@ -191,7 +191,7 @@ class PolicyCommandsMockTest extends CommandFixture {
         assertThat(login.err()).contains("would replace the login");
         assertThat(kubectl.run("gateway", "edge", "--verify=http://127.0.0.1:1", "-n", "kube-public")
                         .err())
-                .contains("version 1.0.0 or later");
+                .contains("no pod of the rate limit service has reported");
         String kubeconfig = server.kubeconfig().toString();
         assertThat(kubectl.runAlone("__complete", "--", "gateway", "--kubeconfig", kubeconfig, "-n", "kube-public", "e")
                         .out())

@@ -29,7 +29,7 @@ class ClusterDomainWiringTest {
     }
 
     private GatewayPolicy inDomain(String domain) {
-        return policy.read(policy.yaml().replace("httpPort:", "clusterDomain: '" + domain + "', httpPort:"));
+        return policy.read(policy.yaml().replace("clusterDomain: cluster.local", "clusterDomain: '" + domain + "'"));
     }
 
     private static String istioService(GatewayPolicy policy) {

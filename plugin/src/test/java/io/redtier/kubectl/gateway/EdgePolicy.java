@@ -154,7 +154,7 @@ public final class EdgePolicy {
               limits:
                 per-ip: {algorithm: FixedWindow, rate: {limit: 3, window: 1h}, key: [{from: ClientIp}]}
             status:
-              gateway: {host: redtier-ratelimit.%1$s.svc, httpPort: 8080, grpcPort: 8081}
+              gateway: {host: redtier-ratelimit.%1$s.svc, clusterDomain: cluster.local, httpPort: 8080, grpcPort: 8081}
             """.formatted(namespace);
     }
 

@@ -64,6 +64,9 @@ class StatusTreeTest {
                 - {pod: big-3, role: Unknown, ready: false}
               plan:
                 - {step: Restart big-2, reason: it runs with an earlier template}
+              pendingApprovals:
+                - {id: 3f2a90c41d, reason: TwoHistories, allows: erase big-3; its 5 keys are lost then}
+                - {id: 00000000aa, reason: TwoHistories, allows: give it slots}
               conditions:
                 - {type: Ready, status: "True", reason: Serving, message: 2 primaries take writes}
                 - {type: PodsSpread, status: "False", reason: OneNode, message: all on one machine}
