@@ -3,12 +3,10 @@ package io.redtier.runtime.key;
 import io.redtier.runtime.method.KeyText;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Optional;
 
 /**
- * The key of a Spring or Quarkus cache as Redis and other instances know it. A key that version 0.2.0 accepted keeps its
- * text, so that evictions of both versions reach each other. Several keys can have the same text; the identity tells
- * them apart.
+ * The key of a Spring or Quarkus cache as Redis and other instances know it. Several keys can have the same text; the
+ * identity tells them apart.
  *
  * @param text     the key in Redis, without prefix
  * @param identity equal exactly for equal keys
@@ -27,7 +25,7 @@ public record CacheKey(String text, String identity, boolean isSimple) {
             throw new UnstableKeyException(
                     key.getClass(), "cannot be read (" + e.getClass().getName() + ")", true);
         }
-        String text = readableText(key, true);
+        String text = readableText(key);
         if (text == null) {
             return new CacheKey(
                     '#' + HexFormat.of().formatHex(Digests.sha256(identity), 0, DIGEST_BYTES), identity, false);
@@ -44,15 +42,10 @@ public record CacheKey(String text, String identity, boolean isSimple) {
      * @throws IllegalArgumentException if the key has no readable text
      */
     public static String textForWriter(Object key) {
-        return KeyText.ofSortedSets(asList(key));
+        return KeyText.of(asList(key));
     }
 
-    /** Returns the text that version 0.2.0 uses for the key, if it differs: that version does not sort sets. */
-    public Optional<String> otherText(Object key) {
-        return Optional.ofNullable(isSimple ? null : readableText(key, false)).filter(other -> !other.equals(text));
-    }
-
-    private static String readableText(Object key, boolean sortSets) {
+    private static String readableText(Object key) {
         // An exception with its stack trace would slow down every call with a key such as a Pageable.
         boolean accepted = key instanceof KeyParts several
                 ? Arrays.stream(several.parts()).allMatch(KeyText::acceptsClassOf)
@@ -61,7 +54,7 @@ public record CacheKey(String text, String identity, boolean isSimple) {
             return null;
         }
         try {
-            return sortSets ? textForWriter(key) : KeyText.of(asList(key));
+            return textForWriter(key);
         } catch (IllegalArgumentException notAcceptedByKeyText) {
             return null;
         }

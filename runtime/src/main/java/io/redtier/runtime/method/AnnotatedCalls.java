@@ -1,6 +1,5 @@
 package io.redtier.runtime.method;
 
-import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.Lock;
 import io.redtier.runtime.LockHandle;
@@ -12,7 +11,6 @@ import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -93,13 +91,8 @@ public final class AnnotatedCalls {
         }
     }
 
-    private static String text(Object key) {
+    static String text(Object key) {
         return key == null ? ALL : KeyText.ofCall(key);
-    }
-
-    /** Returns one or two keys; see {@link KeyText#ofLock}. */
-    static List<String> lockKeys(Object key) {
-        return key == null ? List.of(ALL) : KeyText.ofLock(key);
     }
 
     private void report(RateLimited limit, UnknownPolicyException cause) {
@@ -141,9 +134,7 @@ public final class AnnotatedCalls {
 
     /** Takes the lock without a thread; closing the handle does not wait either. */
     public CompletionStage<LockHandle> acquire(Locked lock, Object key) {
-        List<String> keys = lockKeys(key);
-        AsyncLock source = redtier.asyncLock(lock.value());
-        return keys.size() == 1 ? source.acquire(keys.get(0)) : LockPair.acquire(source, keys.get(0), keys.get(1));
+        return redtier.asyncLock(lock.value()).acquire(text(key));
     }
 
     /**
@@ -155,21 +146,16 @@ public final class AnnotatedCalls {
      * @return what the method returns
      */
     public Object whileLocked(Locked lock, Object key, Class<?> returned, Callable<?> method) throws Exception {
-        List<String> keys = lockKeys(key);
-        Callable<?> inner = keys.size() == 1 ? method : () -> holding(lock, keys.get(1), returned, method);
-        return holding(lock, keys.get(0), returned, inner);
-    }
-
-    private Object holding(Locked lock, String key, Class<?> returned, Callable<?> method) throws Exception {
-        HeldLocks.Name name = new HeldLocks.Name(redtier, lock.value(), key);
+        String text = text(key);
+        HeldLocks.Name name = new HeldLocks.Name(redtier, lock.value(), text);
         boolean asynchronous = CompletionStage.class.isAssignableFrom(returned);
         if (!asynchronous && HeldLocks.isHeld(name)) {
             return method.call();
         }
         // Whoever completes a stage may be an event loop, which must not wait for the release.
         LockHandle held = asynchronous
-                ? join(redtier.asyncLock(lock.value()).acquire(key))
-                : locks.computeIfAbsent(lock.value(), redtier::lock).acquire(key);
+                ? join(redtier.asyncLock(lock.value()).acquire(text))
+                : locks.computeIfAbsent(lock.value(), redtier::lock).acquire(text);
         boolean goesOn = false;
         try {
             Object result = HeldLocks.call(name, held, method);

@@ -1,13 +1,11 @@
 package io.redtier.runtime.method;
 
-import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.lock.ScheduledRuns.Run;
 import io.redtier.runtime.lock.Tick;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.reflect.Array;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -35,19 +33,14 @@ public final class ScheduledCalls {
      * @return the method's result, or an empty result of its type
      */
     public Object runOnce(Locked lock, Object key, Tick tick, Class<?> returned, Callable<?> method) throws Exception {
-        List<String> keys = AnnotatedCalls.lockKeys(key);
-        Run run = begin(lock, keys, tick).orElse(null);
+        String text = AnnotatedCalls.text(key);
+        Run run = begin(lock, text, tick).orElse(null);
         if (run == null) {
             return emptyResult(returned);
         }
         boolean continues = false;
         try {
-            Callable<?> holding = method;
-            for (String text : keys) {
-                Callable<?> inner = holding;
-                holding = () -> HeldLocks.call(new HeldLocks.Name(redtier, lock.value(), text), run.lock(), inner);
-            }
-            Object result = holding.call();
+            Object result = HeldLocks.call(new HeldLocks.Name(redtier, lock.value(), text), run.lock(), method);
             if (result instanceof CompletionStage<?> stage) {
                 continues = true;
                 return stage.whenCompleteAsync((value, failure) -> run.end(), waiting());
@@ -73,38 +66,13 @@ public final class ScheduledCalls {
                 : null;
     }
 
-    private Optional<Run> begin(Locked lock, List<String> keys, Tick tick) {
-        Optional<Run> first = redtier.scheduledRuns().begin(lock.value(), keys.get(0), tick);
-        if (first.isEmpty() || keys.size() == 1) {
-            return first;
-        }
-        Optional<Run> second = Optional.empty();
-        try {
-            second = redtier.scheduledRuns().begin(lock.value(), keys.get(1), tick);
-            return second.map(inner -> new RunPair(first.get(), inner));
-        } finally {
-            if (second.isEmpty()) {
-                first.get().end();
-            }
-        }
-    }
-
-    private record RunPair(Run first, Run second) implements Run {
-        @Override
-        public LockHandle lock() {
-            return new LockPair(first.lock(), second.lock());
-        }
-
-        @Override
-        public void end() {
-            second.end();
-            first.end();
-        }
+    private Optional<Run> begin(Locked lock, String key, Tick tick) {
+        return redtier.scheduledRuns().begin(lock.value(), key, tick);
     }
 
     /** Begins a run without blocking; the result is empty if this instance skips the tick. */
     public CompletableFuture<Optional<Run>> beginLater(Locked lock, Object key, Tick tick) {
-        return CompletableFuture.supplyAsync(() -> begin(lock, AnnotatedCalls.lockKeys(key), tick), waiting());
+        return CompletableFuture.supplyAsync(() -> begin(lock, AnnotatedCalls.text(key), tick), waiting());
     }
 
     /** Ends the result of {@link #beginLater} without blocking, also if it has failed or is not complete yet. */

@@ -246,7 +246,6 @@ public sealed class ObjectCache permits TracedObjectCache {
                 evict(key);
             } else {
                 redis.blocking().put(stable.text(), entry);
-                stable.otherText(key).ifPresent(redis.blocking()::invalidate);
             }
         };
     }
@@ -279,9 +278,7 @@ public sealed class ObjectCache permits TracedObjectCache {
             return;
         }
         try {
-            CacheKey stable = CacheKey.of(key);
-            redis.blocking().invalidate(stable.text());
-            stable.otherText(key).ifPresent(redis.blocking()::invalidate);
+            redis.blocking().invalidate(CacheKey.of(key).text());
         } catch (UnstableKeyException e) {
             redis.reportUnstableKey(e.getMessage());
             if (e.mayEqualStableKey()) {

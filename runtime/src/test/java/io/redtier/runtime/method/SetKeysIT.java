@@ -8,6 +8,7 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
+import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.lock.ScheduledRuns.Run;
@@ -31,14 +32,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** Locks on equal sets exclude each other, and also version 1.3.0, which writes a set in its order of iteration. */
+/** Equal sets are one key of a lock or limit. Version 1.4.0 takes the same key of a lock first, so it is excluded too. */
 @Timeout(300)
 class SetKeysIT {
     private static final String SORTED = "catalog:lock:now:{(ann,bob,eve)}";
-    private static final String OF_1_3_0 = "(bob,eve,ann)";
     private static final Set<String> ONE = inOrder("bob", "eve", "ann");
     private static final Set<String> OTHER = inOrder("eve", "ann", "bob");
     private static final Locked NOW = Immediate.class.getAnnotation(Locked.class);
+    private static final RateLimited API = Immediate.class.getAnnotation(RateLimited.class);
     private static final Locked PATIENT = Patient.class.getAnnotation(Locked.class);
 
     @RegisterExtension
@@ -118,34 +119,21 @@ class SetKeysIT {
     }
 
     @Test
-    void aSetAlsoHoldsTheKeyOfVersion130() throws Exception {
-        Set<String> both = Set.of(SORTED, "catalog:lock:now:{" + OF_1_3_0 + "}");
-        assertThat(locked(calls, ONE, this::held)).isEqualTo(both);
-        assertThat(locked(calls, inOrder("ann", "bob", "eve"), this::held)).isEqualTo(Set.of(SORTED));
+    void aSetHoldsOnlyItsSortedKey() throws Exception {
+        assertThat(locked(calls, ONE, this::held)).isEqualTo(Set.of(SORTED));
         try (LockHandle handle = calls.acquire(NOW, ONE).toCompletableFuture().join()) {
-            assertThat(held()).isEqualTo(both);
+            assertThat(held()).containsOnly(SORTED);
             assertThat(handle.isHeld()).isTrue();
         }
         eventually().until(this::held, Set::isEmpty);
     }
 
     @Test
-    void aCallerThatVersion130ExcludesKeepsNoKey() {
-        LockHandle old = here.lock("now").acquire(OF_1_3_0);
-        try (old) {
+    void theHolderOfTheSortedKeyExcludesEveryOrder() {
+        LockHandle holder = here.lock("now").acquire("(ann,bob,eve)");
+        try (holder) {
             assertExcluded(ONE);
-            eventually().until(() -> !redis.exists(SORTED));
-        }
-    }
-
-    @Test
-    void aCancellationReleasesTheSortedKey() {
-        LockHandle old = here.lock("patient").acquire(OF_1_3_0);
-        try (old) {
-            CompletableFuture<LockHandle> waiting = others.acquire(PATIENT, ONE).toCompletableFuture();
-            eventually().until(() -> held().size(), size -> size == 2);
-            waiting.cancel(false);
-            eventually().until(() -> held().size(), size -> size == 1);
+            assertExcluded(OTHER);
         }
     }
 
@@ -170,18 +158,33 @@ class SetKeysIT {
     }
 
     @Test
-    void aScheduledRunHoldsBothKeys() {
+    void aScheduledRunClaimsItsTickUnderTheSortedKey() {
         Tick tick = Tick.ofFixedRate("Jobs.run", Duration.ofHours(1));
         Run run = calls.scheduled().beginLater(NOW, ONE, tick).join().orElseThrow();
-        assertThat(held()).containsOnly(SORTED, "catalog:lock:now:{" + OF_1_3_0 + "}");
+        assertThat(held()).containsOnly(SORTED);
         run.end();
         assertThat(held()).isEmpty();
         assertThat(others.scheduled().beginLater(NOW, OTHER, tick).join()).isEmpty();
+        assertThat(there.scheduledRuns().begin("now", "(ann,bob,eve)", tick)).isEmpty();
     }
 
     @Test
-    void aLimitKeepsTheKeyOfVersion130() {
-        calls.count(Immediate.class.getAnnotation(RateLimited.class), ONE);
-        assertThat(here.limiter().check("api", OF_1_3_0, 1).allowed()).isFalse();
+    void aLimitCountsEqualSetsTogether() {
+        calls.count(API, ONE);
+        assertThatThrownBy(() -> others.count(API, OTHER)).isInstanceOf(RateLimitedException.class);
+
+        calls.countLater(API, new Transfer(ONE)).toCompletableFuture().join();
+        assertThatThrownBy(() -> others.countLater(API, new Transfer(OTHER))
+                        .toCompletableFuture()
+                        .join())
+                .hasCauseInstanceOf(RateLimitedException.class);
+    }
+
+    @Test
+    void theCountersOfListsAndSortedSetsContinue() {
+        Map.of("(b,a)", List.of("b", "a"), "(9,10)", inOrder("9", "10")).forEach((text, key) -> {
+            assertThat(here.limiter().check("api", text, 1).allowed()).isTrue();
+            assertThatThrownBy(() -> calls.count(API, key)).isInstanceOf(RateLimitedException.class);
+        });
     }
 }

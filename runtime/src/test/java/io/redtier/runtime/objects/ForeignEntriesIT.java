@@ -25,7 +25,6 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,14 +121,26 @@ class ForeignEntriesIT {
     }
 
     @Test
-    void evictingASetReachesItsEntryOfFormat1() {
+    void anEntryOfFormat1UnderAnUnsortedSetIsNeverServed() {
         try (Instance app = start(null);
                 Jedis redis = REDIS.server().connect()) {
             redis.set("catalog:products:{(b,a)}", LAMP_JSON);
-            app.cache(Product.class).preparePut(Set.of("c", "d"), LAMP).run();
 
-            app.cache(Object.class).evict(new LinkedHashSet<>(List.of("b", "a")));
-            app.cache(Object.class).evict(new LinkedHashSet<>(List.of("d", "c")));
+            assertThat(app.cache(Product.class).find(new LinkedHashSet<>(List.of("b", "a"))))
+                    .isNull();
+        }
+    }
+
+    @Test
+    void aSetIsStoredAndEvictedUnderItsSortedText() {
+        try (Instance app = start(null);
+                Jedis redis = REDIS.server().connect()) {
+            app.cache(Product.class)
+                    .preparePut(new LinkedHashSet<>(List.of("d", "c", "e")), LAMP)
+                    .run();
+            assertThat(redis.keys("catalog:products:*")).containsExactly("catalog:products:{(c,d,e)}");
+
+            app.cache(Object.class).evict(new LinkedHashSet<>(List.of("e", "d", "c")));
             assertThat(redis.keys("catalog:products:*")).isEmpty();
         }
     }
