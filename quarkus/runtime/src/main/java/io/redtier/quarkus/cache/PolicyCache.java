@@ -8,6 +8,7 @@ import io.quarkus.cache.runtime.AbstractCache;
 import io.quarkus.runtime.BlockingOperationControl;
 import io.redtier.quarkus.Workers;
 import io.redtier.quarkus.context.SmallRyePropagation;
+import io.redtier.quarkus.method.StaticMethods;
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.ContextPropagation;
@@ -87,10 +88,11 @@ final class PolicyCache extends AbstractCache {
     private MethodCache ofMethod(Method method) {
         CacheTags tags = method.getAnnotation(CacheTags.class);
         CacheTtl ttl = method.getAnnotation(CacheTtl.class);
+        Method named = StaticMethods.withParameterNames(method);
         return new MethodCache(
                 objects(CachedMethodInterceptor.valueType(method)),
-                tags == null ? null : TagTemplates.parse(tags.value(), method),
-                ttl == null ? null : TtlExpression.parse(ttl.value(), method));
+                tags == null ? null : TagTemplates.parse(tags.value(), named),
+                ttl == null ? null : TtlExpression.parse(ttl.value(), named));
     }
 
     private ObjectCache untyped() {

@@ -64,7 +64,9 @@ public class AnnotatedMethods {
     }
 
     private Object key(String text, InvocationContext call) {
-        return keys.computeIfAbsent(new Site(call.getMethod(), text), site -> CallKey.parse(site.key(), site.method()))
+        return keys.computeIfAbsent(
+                        new Site(call.getMethod(), text),
+                        site -> CallKey.parse(site.key(), StaticMethods.withParameterNames(site.method())))
                 .of(call.getParameters());
     }
 }
