@@ -39,6 +39,9 @@ record ValuePath(List<String> names) {
     /** @throws IllegalArgumentException if the path does not lead to text in values of this type */
     void check(JavaType declared) {
         JavaType type = element(declared);
+        if (type.isFinal()) {
+            checkFinal(type.getRawClass());
+        }
         for (String name : names) {
             if (UNSPECIFIC.contains(type.getRawClass())) {
                 return;
@@ -53,6 +56,18 @@ record ValuePath(List<String> names) {
         }
         if (!UNSPECIFIC.contains(type.getRawClass())) {
             requireScalar(type.getRawClass());
+        }
+    }
+
+    private void checkFinal(Class<?> type) {
+        try {
+            if (names.isEmpty()) {
+                requireScalar(type);
+            } else {
+                property(type, names.get(0));
+            }
+        } catch (IllegalArgumentException invalid) {
+            throw new FinalTypeException(invalid);
         }
     }
 

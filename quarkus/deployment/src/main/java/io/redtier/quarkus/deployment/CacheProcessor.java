@@ -13,6 +13,7 @@ import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.ApplicationIndexBuildItem;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.redtier.quarkus.cache.CacheBackends;
 import io.redtier.quarkus.cache.CacheRecorder;
@@ -99,8 +100,9 @@ class CacheProcessor {
     }
 
     @BuildStep
-    AnnotationsTransformerBuildItem markInvalidatingMethods() {
+    AnnotationsTransformerBuildItem markInvalidatingMethods(ApplicationIndexBuildItem own) {
         return new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                .whenMethod(method -> !PrivateMethodsProcessor.reports(method, own.getIndex()))
                 .whenAnyMatch(InvalidateTags.class)
                 .transform(method -> method.add(InvalidatingMethod.class)));
     }

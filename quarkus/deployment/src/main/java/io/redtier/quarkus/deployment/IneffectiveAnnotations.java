@@ -11,7 +11,10 @@ import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Logs annotations that cannot work. The build does not fail, because versions before 1.0.0 accepted them. */
+/**
+ * Logs annotations that may not work. The build continues, because another profile may select Redtier's backend, and a
+ * method may do its work before it returns a deferred result.
+ */
 final class IneffectiveAnnotations {
     private static final Logger LOG = Logger.getLogger(IneffectiveAnnotations.class);
 
@@ -28,10 +31,10 @@ final class IneffectiveAnnotations {
         }
     }
 
-    /** Logs an error if the annotation's interceptor would act before the method's work is done. */
+    /** Warns if the annotation's interceptor may act before the method's work is done. */
     static void reportIfDeferred(Class<? extends Annotation> annotation, Method method, String remedy) {
         DeferredWork.reason(method)
-                .ifPresent(reason -> LOG.errorf(
-                        "@%s does not work on %s: %s; %s", annotation.getSimpleName(), method, reason, remedy));
+                .ifPresent(reason -> LOG.warnf(
+                        "@%s may not work on %s: %s; %s", annotation.getSimpleName(), method, reason, remedy));
     }
 }

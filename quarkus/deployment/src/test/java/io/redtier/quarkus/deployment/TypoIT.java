@@ -3,6 +3,7 @@ package io.redtier.quarkus.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.quarkus.arc.Unremovable;
 import io.quarkus.test.QuarkusUnitTest;
 import io.redtier.runtime.InvalidateTags;
 import io.redtier.runtime.Locked;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TypoIT {
     @RegisterExtension
     static final QuarkusUnitTest APP = new QuarkusUnitTest()
-            .withApplicationRoot(app -> app.addClass(Wrong.class))
+            .withApplicationRoot(app -> app.addClasses(Wrong.class, Base.class, Used.class, Unused.class, NoBean.class))
             .overrideConfigKey("quarkus.cache.type", "redtier")
             .setLogRecordPredicate(record -> record.getLoggerName().endsWith(".IneffectiveAnnotations"))
             .assertLogRecords(records -> assertThat(records)
@@ -51,6 +52,42 @@ class TypoIT {
         }
     }
 
+    @SuppressWarnings("UnusedMethod")
+    public static class Base {
+        @RateLimited("exports")
+        private void inherited() {}
+    }
+
+    @Singleton
+    @Unremovable
+    @SuppressWarnings("UnusedMethod")
+    public static class Used extends Base {
+        @Locked("orders")
+        private void hidden() {}
+
+        @InvalidateTags("orders")
+        private static void shared() {}
+
+        @Locked("orders")
+        static void intercepted() {}
+
+        @Locked("orders")
+        final void transformed() {}
+    }
+
+    @Singleton
+    @SuppressWarnings("UnusedMethod")
+    public static class Unused {
+        @Locked("orders")
+        private void hidden() {}
+    }
+
+    @SuppressWarnings("UnusedMethod")
+    public static class NoBean {
+        @Locked("orders")
+        private void hidden() {}
+    }
+
     private static void tellsAll(Throwable failure) {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
@@ -58,7 +95,11 @@ class TypoIT {
                 .contains("Wrong.typo: there is no parameter \"#tenat\"; use #tenant")
                 .contains("Wrong.property: java.lang.String has no property \"lenght\"")
                 .contains("Wrong.tag: there is no parameter \"di\"")
-                .contains("@Locked(\"orders\")", "return a CompletionStage");
+                .contains("@Locked(\"orders\")", "return a CompletionStage")
+                .containsPattern("@Locked does not work on \\S+Used.hidden: .*remove private")
+                .containsPattern("@InvalidateTags does not work on \\S+Used.shared: ")
+                .containsPattern("@RateLimited does not work on \\S+Base.inherited: ")
+                .doesNotContain("Unused.hidden", "NoBean.hidden", "Used.intercepted", "Used.transformed");
     }
 
     @Test

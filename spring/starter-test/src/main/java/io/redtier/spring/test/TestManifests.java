@@ -30,7 +30,7 @@ final class TestManifests {
         }
         byte[] content = resource.getContentAsByteArray();
         String text = new String(content, StandardCharsets.UTF_8);
-        // Earlier versions read a policy document from a file with any name.
+        // The file of a policy document can have any name.
         boolean yaml = location.matches("(?i).*\\.ya?ml") && !text.contains("\"schemaVersion\"");
         return yaml || ManifestSupport.isManifest(text)
                 ? Optional.of(PolicyManifests.of(Map.of(location, content)))

@@ -9,7 +9,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A provider's cache for one call. The call stores nothing if a policy has arrived since it began. A failure of the provider is a
- * miss, because versions before 1.3.0 ran these methods without the provider. Thread-safe.
+ * miss, so that the method still runs. Thread-safe.
  */
 final class ProviderCall implements Cache {
     private final ProviderCache state;

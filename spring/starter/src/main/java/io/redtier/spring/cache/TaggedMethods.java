@@ -110,8 +110,8 @@ final class TaggedMethods extends StaticMethodMatcherPointcut {
             return parser.apply(DeclaredMethods.of(method, annotation.annotationType()));
         } catch (IllegalArgumentException invalid) {
             try {
-                // Versions before 1.3.0 checked a proxy's erased types, and so accepted properties of an element's
-                // subclass.
+                // The values may be of a subclass that has the property, and a proxy's erased types allow for that.
+                // IneffectiveAnnotations reports the expression, and stops the start if no subclass can exist.
                 return parser.apply(method);
             } catch (IllegalArgumentException alsoInvalid) {
                 throw invalid;

@@ -5,6 +5,7 @@ import io.redtier.spring.RedtierAutoConfiguration;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -34,7 +35,7 @@ public class RedtierMethodAutoConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static IneffectiveAnnotations redtierIneffectiveAnnotations(BeanFactory beans) {
+    static IneffectiveAnnotations redtierIneffectiveAnnotations(ListableBeanFactory beans) {
         return new IneffectiveAnnotations(beans);
     }
 }
