@@ -21,15 +21,4 @@ public record Health(
         String revision,
         Map<String, Boolean> clusters,
         Optional<String> lastDocumentError,
-        List<UnusableNode> unusableNodes) {
-
-    /** Creates a state without unusable Redis nodes. */
-    public Health(
-            boolean policyLoaded,
-            long generation,
-            String revision,
-            Map<String, Boolean> clusters,
-            Optional<String> lastDocumentError) {
-        this(policyLoaded, generation, revision, clusters, lastDocumentError, List.of());
-    }
-}
+        List<UnusableNode> unusableNodes) {}

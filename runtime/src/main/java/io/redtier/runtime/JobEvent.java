@@ -12,11 +12,6 @@ package io.redtier.runtime;
  */
 public record JobEvent(Type type, String id, int attempt, int progress, String error, String result) {
 
-    /** Creates an event without a result. */
-    public JobEvent(Type type, String id, int attempt, int progress, String error) {
-        this(type, id, attempt, progress, error, null);
-    }
-
     /** What happened. */
     public enum Type {
         /** The handler told how far it is. */

@@ -92,7 +92,12 @@ class ArchitectureTest {
             .resideInAPackage("..runtime.document..")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("..runtime.document..", "java..", "javax.crypto..", "com.fasterxml.jackson..");
+            .resideOutsideOfPackages(
+                    "..runtime.document..",
+                    "java..",
+                    "javax.crypto..",
+                    "com.fasterxml.jackson..",
+                    "org.jetbrains.annotations");
 
     @ArchTest
     static final ArchRule NEITHER_KUBERNETES_NOR_A_FRAMEWORK = noClasses()

@@ -32,18 +32,9 @@ class ClusterModeLimitsIT extends OnRedisCluster {
     /** Counts by the address of the client instead of a header. */
     private static LimitEntry byAddress(String name, Rate rate) {
         LimitEntry limit = limit(name, Algorithm.FixedWindow, rate);
-        return new LimitEntry(
-                limit.cluster(),
-                limit.policy(),
-                limit.keyPrefix(),
-                limit.mode(),
-                limit.algorithm(),
-                limit.rate(),
-                List.of(new KeyPart(KeyPart.Source.ClientIp, null)),
-                limit.when(),
-                limit.cost(),
-                limit.response(),
-                limit.onRedisFailure());
+        return limit.toBuilder()
+                .key(List.of(new KeyPart(KeyPart.Source.ClientIp, null)))
+                .build();
     }
 
     private static RequestAttributes request(String user, String address) {

@@ -112,18 +112,7 @@ class LimitChangesIT {
     }
 
     private static LimitEntry countedBy(LimitEntry limit, KeyPart part) {
-        return new LimitEntry(
-                limit.cluster(),
-                limit.policy(),
-                limit.keyPrefix(),
-                limit.mode(),
-                limit.algorithm(),
-                limit.rate(),
-                List.of(part),
-                limit.when(),
-                limit.cost(),
-                limit.response(),
-                limit.onRedisFailure());
+        return limit.toBuilder().key(List.of(part)).build();
     }
 
     private static long left(Redtier redtier) {

@@ -113,7 +113,9 @@ class PolicyChangeIT {
                         "runs the second",
                         report -> report.generation() == 2
                                 && report.error() == null
-                                && report.caches().equals(Map.of("products", new CacheCounts(1, 1, 1, 0))));
+                                && report.caches()
+                                        .equals(Map.of(
+                                                "products", new CacheCounts(1, 1, 1, 0, 0, Map.of(), 0, 0, 0, 0, 0))));
             }
             assertThat(redis.hgetAll(KeySchema.reportsKey(WORKLOAD))).isEmpty();
             assertThat(redis.zcard(KeySchema.instancesKey(WORKLOAD))).isZero();

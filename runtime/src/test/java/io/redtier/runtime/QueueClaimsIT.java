@@ -53,7 +53,10 @@ class QueueClaimsIT {
                 maxAttempts,
                 backoff,
                 visibilityTimeout,
-                keepCompleted);
+                keepCompleted,
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return queues(standalone(address), Map.of("pay", pay));
     }
 

@@ -59,7 +59,8 @@ class QueueControlIT {
                                 visibilityTimeout,
                                 Duration.ofHours(1),
                                 maxDeadLetters,
-                                paused)));
+                                paused,
+                                null)));
     }
 
     private Queue<String> start(PolicyDocument document) {

@@ -31,7 +31,17 @@ class QueueLifecycleIT {
     private static PolicyDocument document(String keyPrefix, Duration visibilityTimeout) {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofMillis(100), 1, Duration.ofMillis(100));
         QueueEntry mails = new QueueEntry(
-                Documents.CLUSTER, "shop/catalog", keyPrefix, 1, 3, backoff, visibilityTimeout, Duration.ofHours(1));
+                Documents.CLUSTER,
+                "shop/catalog",
+                keyPrefix,
+                1,
+                3,
+                backoff,
+                visibilityTimeout,
+                Duration.ofHours(1),
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return Documents.queues(Documents.standalone(REDIS.server().address()), Map.of("mails", mails));
     }
 

@@ -37,7 +37,10 @@ class QueueLostRepliesIT {
                 1,
                 new QueueEntry.Backoff(Duration.ofMillis(100), 2, Duration.ofSeconds(1)),
                 Duration.ofSeconds(20),
-                Duration.ZERO);
+                Duration.ZERO,
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return queues(standalone(address), Map.of("pay", pay));
     }
 

@@ -73,18 +73,16 @@ class RateLimitHeadersTest {
             long remaining,
             long resetMillis,
             long retryMillis) {
-        LimitEntry policy = new LimitEntry(
-                "shop/shop",
-                "shop/limits",
-                "rl:",
-                mode,
-                Algorithm.TokenBucket,
-                new Rate(60, Duration.ofMinutes(1), 100L),
-                List.of(new KeyPart(KeyPart.Source.ClientIp, null)),
-                LimitEntry.When.ALWAYS,
-                1,
-                new Response(429, headers),
-                LimitEntry.OnRedisFailure.Allow);
+        LimitEntry policy = LimitEntry.builder(
+                        "shop/shop",
+                        "rl:",
+                        Algorithm.TokenBucket,
+                        new Rate(60, Duration.ofMinutes(1), 100L),
+                        List.of(new KeyPart(KeyPart.Source.ClientIp, null)))
+                .policy("shop/limits")
+                .mode(mode)
+                .response(new Response(429, headers))
+                .build();
         return new Decision.Limit(
                 name,
                 policy,

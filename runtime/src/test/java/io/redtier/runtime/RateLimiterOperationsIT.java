@@ -204,18 +204,7 @@ class RateLimiterOperationsIT {
     /** The first cluster is asked before the second. */
     private static PolicyDocument onTwo(
             RedisServers.Server first, LimitEntry onFirst, RedisServers.Server second, LimitEntry onSecond) {
-        LimitEntry elsewhere = new LimitEntry(
-                "shop/zoo",
-                onSecond.policy(),
-                onSecond.keyPrefix(),
-                onSecond.mode(),
-                onSecond.algorithm(),
-                onSecond.rate(),
-                onSecond.key(),
-                onSecond.when(),
-                onSecond.cost(),
-                onSecond.response(),
-                onSecond.onRedisFailure());
+        LimitEntry elsewhere = onSecond.toBuilder().cluster("shop/zoo").build();
         return PolicyDocument.of(
                 Documents.WORKLOAD,
                 Map.of(Documents.CLUSTER, standalone(first.address()), "shop/zoo", standalone(second.address())),

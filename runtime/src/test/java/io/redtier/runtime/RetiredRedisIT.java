@@ -43,7 +43,17 @@ class RetiredRedisIT {
         LockEntry lock = new LockEntry(cluster, "shop/locks", "locks:", LONG, Duration.ZERO, false, false, 0);
         QueueEntry like = queue(1, LONG);
         QueueEntry jobs = new QueueEntry(
-                cluster, "shop/jobs", "jobs:", 1, 3, like.backoff(), like.visibilityTimeout(), like.keepCompleted());
+                cluster,
+                "shop/jobs",
+                "jobs:",
+                1,
+                3,
+                like.backoff(),
+                like.visibilityTimeout(),
+                like.keepCompleted(),
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return PolicyDocument.of(
                         WORKLOAD, Map.of(cluster, standalone(address)), Map.of(), Map.of("payment", lock), Map.of())
                 .withQueues(Map.of("pay", jobs));

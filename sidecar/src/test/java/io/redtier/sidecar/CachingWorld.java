@@ -127,24 +127,18 @@ final class CachingWorld implements AutoCloseable {
 
     static CacheEntry entry(
             Duration ttl, Duration lease, NearCache near, OnRedisFailure onRedisFailure, String paths, String... vary) {
-        return new CacheEntry(
-                        CLUSTER,
-                        "shop/hello",
-                        "hello:",
-                        CacheEntry.Strategy.CacheAside,
-                        ttl,
-                        0,
-                        Duration.ofSeconds(30),
-                        null,
-                        new StampedeProtection(StampedeProtection.Mode.Lock, lease, Duration.ofSeconds(20), 1),
-                        new Storage(Storage.Format.Json, 64 << 10, null),
-                        near,
-                        CacheEntry.ReadFrom.Primary,
-                        onRedisFailure,
-                        CacheEntry.Invalidation.Delete,
-                        null,
-                        null)
-                .withHttp(new HttpCaching(List.of("GET", "HEAD"), List.of(paths), List.of(vary)));
+        return CacheEntry.builder(CLUSTER, "hello:", ttl)
+                .policy("shop/hello")
+                .negativeTtl(Duration.ofSeconds(30))
+                .stampedeProtection(
+                        new StampedeProtection(StampedeProtection.Mode.Lock, lease, Duration.ofSeconds(20), 1))
+                .storage(new Storage(Storage.Format.Json, 64 << 10, null))
+                .nearCache(near)
+                .onRedisFailure(onRedisFailure)
+                .invalidation(CacheEntry.Invalidation.Delete)
+                .build()
+                .withHttp(new HttpCaching(
+                        List.of("GET", "HEAD"), List.of(paths), List.of(vary), null, List.of(), List.of(), false));
     }
 
     /**

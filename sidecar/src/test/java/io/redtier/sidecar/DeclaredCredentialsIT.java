@@ -62,7 +62,13 @@ class DeclaredCredentialsIT {
                         "all",
                                 cache("/all/**")
                                         .withHttp(new HttpCaching(
-                                                List.of("GET"), List.of("/all/**"), List.of(), CacheMode.All)),
+                                                List.of("GET"),
+                                                List.of("/all/**"),
+                                                List.of(),
+                                                CacheMode.All,
+                                                List.of(),
+                                                List.of(),
+                                                false)),
                         "listed", cache("/listed/**")),
                 TokenPolicies.document("redis:1", limits).limits());
         olderSidecar = Redtier.builder()
@@ -134,7 +140,13 @@ class DeclaredCredentialsIT {
                 "listed",
                 cache("/listed/**")
                         .withHttp(new HttpCaching(
-                                List.of("GET"), List.of("/listed/**"), List.of(), null, List.of("X-Branch"))));
+                                List.of("GET"),
+                                List.of("/listed/**"),
+                                List.of(),
+                                null,
+                                List.of("X-Branch"),
+                                List.of(),
+                                false)));
 
         eventually().until(() -> world.get("/listed/me").body(), "for null"::equals);
         assertThat(world.hit("/listed/me").body()).isEqualTo("for null");

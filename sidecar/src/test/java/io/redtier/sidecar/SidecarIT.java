@@ -308,7 +308,12 @@ class SidecarIT {
                                                         List.of(),
                                                         List.of(),
                                                         List.of(),
-                                                        List.of(Network.parse("10.0.0.0/8"))))))
+                                                        List.of(Network.parse("10.0.0.0/8")),
+                                                        List.of(),
+                                                        null,
+                                                        List.of(),
+                                                        List.of(),
+                                                        false))))
                 .withGeneration(1);
     }
 
@@ -317,17 +322,15 @@ class SidecarIT {
     }
 
     private static LimitEntry limit(String name, long hourly, int status, When when, KeyPart key) {
-        return new LimitEntry(
-                CLUSTER,
-                "shop/hello",
-                "rl:shop:hello:" + name + ":",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.FixedWindow,
-                new LimitEntry.Rate(hourly, Duration.ofHours(1), null),
-                List.of(key),
-                when,
-                1,
-                new LimitEntry.Response(status, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        return LimitEntry.builder(
+                        CLUSTER,
+                        "rl:shop:hello:" + name + ":",
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(hourly, Duration.ofHours(1), null),
+                        List.of(key))
+                .policy("shop/hello")
+                .when(when)
+                .response(new LimitEntry.Response(status, LimitEntry.Response.Headers.Draft))
+                .build();
     }
 }

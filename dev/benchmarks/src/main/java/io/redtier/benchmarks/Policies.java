@@ -44,39 +44,29 @@ public final class Policies {
     /** The same for some requests. */
     public static LimitEntry limit(
             String name, LimitEntry.Algorithm algorithm, long limit, Duration window, LimitEntry.When when) {
-        return new LimitEntry(
-                CLUSTER,
-                "bench/limits",
-                "rl:bench:limits:" + name + ":",
-                LimitEntry.Mode.Enforce,
-                algorithm,
-                new LimitEntry.Rate(limit, window, null),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "x-user-id")),
-                when,
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Deny);
+        return LimitEntry.builder(
+                        CLUSTER,
+                        "rl:bench:limits:" + name + ":",
+                        algorithm,
+                        new LimitEntry.Rate(limit, window, null),
+                        List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "x-user-id")))
+                .policy("bench/limits")
+                .when(when)
+                .onRedisFailure(LimitEntry.OnRedisFailure.Deny)
+                .build();
     }
 
     private static CacheEntry cache(CacheEntry.NearCache near) {
-        return new CacheEntry(
-                CLUSTER,
-                "bench/app",
-                "bench:",
-                CacheEntry.Strategy.CacheAside,
-                Duration.ofHours(1),
-                10,
-                null,
-                null,
-                new CacheEntry.StampedeProtection(
-                        CacheEntry.StampedeProtection.Mode.Lock, Duration.ofSeconds(10), Duration.ofSeconds(30), 1),
-                new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null),
-                near,
-                CacheEntry.ReadFrom.Primary,
-                new CacheEntry.OnRedisFailure(CacheEntry.OnRedisFailure.Mode.Fail, null),
-                CacheEntry.Invalidation.Delete,
-                null,
-                null);
+        return CacheEntry.builder(CLUSTER, "bench:", Duration.ofHours(1))
+                .policy("bench/app")
+                .ttlJitterPercent(10)
+                .stampedeProtection(new CacheEntry.StampedeProtection(
+                        CacheEntry.StampedeProtection.Mode.Lock, Duration.ofSeconds(10), Duration.ofSeconds(30), 1))
+                .storage(new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null))
+                .nearCache(near)
+                .onRedisFailure(new CacheEntry.OnRedisFailure(CacheEntry.OnRedisFailure.Mode.Fail, null))
+                .invalidation(CacheEntry.Invalidation.Delete)
+                .build();
     }
 
     /** Caches {@code products}, {@code near} with a near cache and {@code tagged} with tags, a lock {@code payment} with fencing and renewal, and the given limits. */

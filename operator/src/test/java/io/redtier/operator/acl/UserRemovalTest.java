@@ -31,7 +31,21 @@ class UserRemovalTest {
 
     @Test
     void isNotOverWhileAnInstanceHasSomethingToEndThere() {
-        InstanceReport busy = new InstanceReport("a", 8, "x", null, Map.of(), Map.of(), Set.of("catalog:"), List.of());
+        InstanceReport busy = new InstanceReport(
+                "a",
+                8,
+                "x",
+                null,
+                Map.of(),
+                Map.of(),
+                Set.of("catalog:"),
+                List.of(),
+                Map.of(),
+                null,
+                Set.of(),
+                Map.of(),
+                List.of(),
+                List.of());
 
         assertThat(LEAVE.isOver(SINCE.plus(LEAST), LEAST, List.of(busy))).isFalse();
     }
@@ -47,7 +61,9 @@ class UserRemovalTest {
 
     private static List<InstanceReport> reports(long... generations) {
         return LongStream.of(generations)
-                .mapToObj(running -> new InstanceReport("a", running, "x", null, Map.of(), Map.of()))
+                .mapToObj(running -> new InstanceReport(
+                        "a", running, "x", null, Map.of(), Map.of(), Set.of(), List.of(), Map.of(), null, Set.of(),
+                        Map.of(), List.of(), List.of()))
                 .toList();
     }
 

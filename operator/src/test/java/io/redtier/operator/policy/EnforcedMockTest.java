@@ -108,7 +108,9 @@ class EnforcedMockTest {
                 Map.of(),
                 null,
                 Features.SUPPORTED,
-                Map.of());
+                Map.of(),
+                List.of(),
+                List.of());
         try (Jedis redis = world.redis().connect()) {
             redis.hset(KeySchema.reportsKey(document.workload()), Map.of("new", current.write()));
         }
@@ -149,7 +151,13 @@ class EnforcedMockTest {
                     Map.of(),
                     Map.of(),
                     Set.of(),
-                    List.of("10.244.1.7"));
+                    List.of("10.244.1.7"),
+                    Map.of(),
+                    null,
+                    Set.of(),
+                    Map.of(),
+                    List.of(),
+                    List.of());
             redis.hset(KeySchema.reportsKey(workload), "one", report.write());
         }
         assertThat(world.condition(RateLimitPolicy.class, namespace, "per-ip", "ClientsCountAsOne", "ProxyNotTrusted"))
@@ -237,7 +245,7 @@ class EnforcedMockTest {
                 document.generation(),
                 document.revision(),
                 error,
-                Map.of("products", new CacheCounts(9, 1, 1, 0)),
+                Map.of("products", new CacheCounts(9, 1, 1, 0, 0, Map.of(), 0, 0, 0, 0, 0)),
                 Map.of());
         return report.write();
     }

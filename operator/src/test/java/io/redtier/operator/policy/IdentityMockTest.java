@@ -162,7 +162,9 @@ class IdentityMockTest {
                 Map.of(),
                 null,
                 features,
-                keyErrors);
+                keyErrors,
+                List.of(),
+                List.of());
         try (Jedis redis = world.redis().connect()) {
             redis.hset(KeySchema.reportsKey(document.workload()), instance, report.write());
         }

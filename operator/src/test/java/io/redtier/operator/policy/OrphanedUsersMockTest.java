@@ -237,7 +237,21 @@ class OrphanedUsersMockTest {
             redis.hset(
                     KeySchema.reportsKey(new Workload(namespace, "Deployment", "catalog")),
                     "one",
-                    new InstanceReport("one", generation, "x", null, Map.of(), Map.of(), Set.of(unfinished), List.of())
+                    new InstanceReport(
+                                    "one",
+                                    generation,
+                                    "x",
+                                    null,
+                                    Map.of(),
+                                    Map.of(),
+                                    Set.of(unfinished),
+                                    List.of(),
+                                    Map.of(),
+                                    null,
+                                    Set.of(),
+                                    Map.of(),
+                                    List.of(),
+                                    List.of())
                             .write());
         }
     }

@@ -208,7 +208,7 @@ class RateLimitServiceMockTest {
             assertThat(limit.getTopKeys()).extracting("key").containsExactly("203.0.113.7");
         });
 
-        shop.report(document, Map.of(), new GatewayCalls(1, 0, Set.of(), "X-Forwarded-Uri is missing"));
+        shop.report(document, Map.of(), new GatewayCalls(1, 0, Set.of(), "X-Forwarded-Uri is missing", null));
         world.eventually("a restarted pod does not reset the condition", () -> assertThat(
                         shop.condition("edge", "GatewayConnected", "Called"))
                 .contains("X-Forwarded-Uri is missing"));

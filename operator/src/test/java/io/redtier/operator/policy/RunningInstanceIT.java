@@ -121,17 +121,14 @@ class RunningInstanceIT {
     }
 
     private static LimitEntry oneAnHour(String name) {
-        return new LimitEntry(
-                SHOP.text(),
-                "shop/limits",
-                "rl:shop:limits:" + name + ":",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.FixedWindow,
-                new LimitEntry.Rate(1, Duration.ofHours(1), null),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)),
-                new LimitEntry.When(List.of(), List.of()),
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        return LimitEntry.builder(
+                        SHOP.text(),
+                        "rl:shop:limits:" + name + ":",
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(1, Duration.ofHours(1), null),
+                        List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)))
+                .policy("shop/limits")
+                .when(new LimitEntry.When(List.of(), List.of()))
+                .build();
     }
 }

@@ -81,20 +81,20 @@ public final class EdgePolicy {
     EdgePolicy limit(String policy, String name, Limit limit) {
         limits.put(
                 GatewayEntry.qualifiedLimit(policy, name),
-                new LimitEntry(
-                        CLUSTER,
-                        namespace + "/" + policy,
-                        "rl:" + namespace + ":" + policy + ":" + name + ":",
-                        limit.mode,
-                        limit.rate.queueSize() == null
-                                ? LimitEntry.Algorithm.FixedWindow
-                                : LimitEntry.Algorithm.LeakyBucket,
-                        limit.rate,
-                        List.of(limit.key),
-                        new LimitEntry.When(List.of(limit.path), List.of()),
-                        1,
-                        limit.response,
-                        limit.onRedisFailure));
+                LimitEntry.builder(
+                                CLUSTER,
+                                "rl:" + namespace + ":" + policy + ":" + name + ":",
+                                limit.rate.queueSize() == null
+                                        ? LimitEntry.Algorithm.FixedWindow
+                                        : LimitEntry.Algorithm.LeakyBucket,
+                                limit.rate,
+                                List.of(limit.key))
+                        .policy(namespace + "/" + policy)
+                        .mode(limit.mode)
+                        .when(new LimitEntry.When(List.of(limit.path), List.of()))
+                        .response(limit.response)
+                        .onRedisFailure(limit.onRedisFailure)
+                        .build());
         return this;
     }
 

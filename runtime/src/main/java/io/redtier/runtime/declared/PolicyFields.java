@@ -1,6 +1,5 @@
 package io.redtier.runtime.declared;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.redtier.runtime.document.CacheEntry;
@@ -18,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The fields that properties can set, derived from the records of the policy document. Pure. */
 public final class PolicyFields {
@@ -68,17 +66,8 @@ public final class PolicyFields {
         return fields;
     }
 
-    /** Returns the components of a record as JSON has them: an unwrapped record is replaced by its components. */
-    public static List<RecordComponent> components(Class<?> type) {
-        return Stream.of(type.getRecordComponents())
-                .flatMap(component -> component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
-                        ? components(component.getType()).stream()
-                        : Stream.of(component))
-                .toList();
-    }
-
     private static void collect(Class<?> type, List<String> parent, List<Field> fields) {
-        for (RecordComponent component : components(type)) {
+        for (RecordComponent component : type.getRecordComponents()) {
             if (NOT_DECLARABLE.contains(component.getName())) {
                 continue;
             }

@@ -197,7 +197,6 @@ public final class CacheEntryBuilder {
                 tags,
                 overBudget,
                 loadLimit,
-                staleIfError,
-                new CacheOptions());
+                staleIfError);
     }
 }

@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How to reach one Redis cluster. Passwords are never here: they are files under {@code bindingPath}.
@@ -35,19 +36,15 @@ public record ClusterEntry(
         Cluster
     }
 
+    /** Gains a parameter with each new setting. Applications use the other constructor. */
+    @ApiStatus.Internal
     public ClusterEntry {
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Creates an entry whose endpoint is not a proxy for shards. */
+    /** Creates an entry with the default reserve, whose endpoint is not a proxy for shards. */
     public ClusterEntry(Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath) {
-        this(mode, endpoints, primaryName, tls, bindingPath, false);
-    }
-
-    /** Creates an entry with the default reserve. */
-    public ClusterEntry(
-            Mode mode, List<String> endpoints, String primaryName, boolean tls, String bindingPath, boolean sharded) {
-        this(mode, endpoints, primaryName, tls, bindingPath, sharded, null);
+        this(mode, endpoints, primaryName, tls, bindingPath, false, null);
     }
 
     /** Returns the reserve in percent of {@code maxmemory}; 0 if it is turned off. */

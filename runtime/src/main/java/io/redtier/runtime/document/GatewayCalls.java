@@ -18,9 +18,4 @@ public record GatewayCalls(long calls, long unmatched, Set<String> policies, Str
     public GatewayCalls {
         policies = policies == null ? Set.of() : Set.copyOf(policies);
     }
-
-    /** Creates the calls of an instance that does not count unknown hosts. */
-    public GatewayCalls(long calls, long unmatched, Set<String> policies, String lastError) {
-        this(calls, unmatched, policies, lastError, null);
-    }
 }

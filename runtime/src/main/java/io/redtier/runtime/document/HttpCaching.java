@@ -31,26 +31,6 @@ public record HttpCaching(
         ignoreQueryParameters = List.copyOf(ignoreQueryParameters);
     }
 
-    /** Creates the settings of a cache that ignores no part of a request. */
-    public HttpCaching(
-            List<String> methods,
-            List<String> paths,
-            List<String> vary,
-            CacheMode cacheMode,
-            List<String> identityHeaders) {
-        this(methods, paths, vary, cacheMode, identityHeaders, List.of(), false);
-    }
-
-    /** Creates the settings without further identity headers. */
-    public HttpCaching(List<String> methods, List<String> paths, List<String> vary, CacheMode cacheMode) {
-        this(methods, paths, vary, cacheMode, List.of());
-    }
-
-    /** The policy does not say which responses are cached. */
-    public HttpCaching(List<String> methods, List<String> paths, List<String> vary) {
-        this(methods, paths, vary, null);
-    }
-
     /** Which responses are cached where the app does not say whom they are for. */
     public enum CacheMode {
         /** None: only what the app's headers mark as cacheable is cached. */

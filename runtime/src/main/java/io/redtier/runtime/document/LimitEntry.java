@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One rate limit of the policy document.
@@ -49,43 +50,11 @@ public record LimitEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) ResponseCost responseCost,
         @JsonInclude(JsonInclude.Include.NON_NULL) Reservation reservation) {
 
+    /** Gains a parameter with each new setting. Applications use {@link #builder}. */
+    @ApiStatus.Internal
     public LimitEntry {
         key = List.copyOf(key);
         overrides = List.copyOf(overrides);
-    }
-
-    /** Creates a limit that uses none of the fields that were added after version 0.2.0. */
-    public LimitEntry(
-            String cluster,
-            String policy,
-            String keyPrefix,
-            Mode mode,
-            Algorithm algorithm,
-            Rate rate,
-            List<KeyPart> key,
-            When when,
-            long cost,
-            Response response,
-            OnRedisFailure onRedisFailure) {
-        this(
-                cluster,
-                policy,
-                keyPrefix,
-                mode,
-                algorithm,
-                rate,
-                key,
-                when,
-                cost,
-                response,
-                onRedisFailure,
-                null,
-                null,
-                List.of(),
-                null,
-                null,
-                null,
-                null);
     }
 
     /** Returns a builder with the required settings. */
@@ -341,41 +310,9 @@ public record LimitEntry(
             statuses = List.copyOf(statuses);
         }
 
-        /** Creates conditions that use none of the fields that were added after version 1.1.0. */
-        public When(
-                List<String> paths,
-                List<String> methods,
-                List<HeaderMatch> headers,
-                List<Network> clientCidrs,
-                List<Network> notClientCidrs,
-                List<ClaimMatch> claims,
-                Boolean authenticated) {
-            this(
-                    paths,
-                    methods,
-                    headers,
-                    clientCidrs,
-                    notClientCidrs,
-                    claims,
-                    authenticated,
-                    List.of(),
-                    List.of(),
-                    false);
-        }
-
-        /** Creates conditions that do not depend on a token. */
-        public When(
-                List<String> paths,
-                List<String> methods,
-                List<HeaderMatch> headers,
-                List<Network> clientCidrs,
-                List<Network> notClientCidrs) {
-            this(paths, methods, headers, clientCidrs, notClientCidrs, List.of(), null);
-        }
-
         /** Whatever the headers and the client are. */
         public When(List<String> paths, List<String> methods) {
-            this(paths, methods, List.of(), List.of(), List.of());
+            this(paths, methods, List.of(), List.of(), List.of(), List.of(), null, List.of(), List.of(), false);
         }
     }
 

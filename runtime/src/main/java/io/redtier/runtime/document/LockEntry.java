@@ -1,6 +1,7 @@
 package io.redtier.runtime.document;
 
 import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One lock of the policy document.
@@ -23,6 +24,10 @@ public record LockEntry(
         boolean renew,
         boolean fencing,
         int minReplicasAcked) {
+    /** Gains a parameter with each new setting. */
+    @ApiStatus.Internal
+    public LockEntry {}
+
     /** The same lock with another lease. */
     public LockEntry withLease(Duration other) {
         return new LockEntry(cluster, policy, keyPrefix, other, maxWait, renew, fencing, minReplicasAcked);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The policy of one workload, as the operator publishes it for the runtime. Immutable; entries are sorted by
@@ -22,8 +23,8 @@ import java.util.TreeSet;
  * @param queues        queues by name
  * @param limits        rate limits by name
  * @param gateway       the routes of a rate-limit service; null in the document of any other workload
- * @param previousLocations where entries may have unfinished work, the oldest first; versions before 1.2.0 ignore them
- * @param prefixes      the CachePolicies with only a key prefix, by {@code <namespace>/<name>}; versions before 1.3.0 ignore them
+ * @param previousLocations where entries may have unfinished work, the oldest first
+ * @param prefixes      the CachePolicies with only a key prefix, by {@code <namespace>/<name>}
  */
 public record PolicyDocument(
         int schemaVersion,
@@ -48,6 +49,8 @@ public record PolicyDocument(
      */
     public static final long HIGHEST_GENERATION = Long.MAX_VALUE / 2;
 
+    /** Gains a parameter with each new setting. Applications use {@link #of}. */
+    @ApiStatus.Internal
     public PolicyDocument {
         clusters = sorted(clusters);
         caches = sorted(caches);
@@ -56,74 +59,6 @@ public record PolicyDocument(
         limits = sorted(limits);
         previousLocations = previousLocations == null ? List.of() : List.copyOf(previousLocations);
         prefixes = prefixes == null ? Map.of() : sorted(prefixes);
-    }
-
-    /** Creates a document without prefix-only policies. */
-    public PolicyDocument(
-            int schemaVersion,
-            long generation,
-            String revision,
-            Workload workload,
-            Map<String, ClusterEntry> clusters,
-            Map<String, CacheEntry> caches,
-            Map<String, LockEntry> locks,
-            Map<String, QueueEntry> queues,
-            Map<String, LimitEntry> limits,
-            GatewayEntry gateway,
-            List<PreviousLocation> previousLocations) {
-        this(
-                schemaVersion,
-                generation,
-                revision,
-                workload,
-                clusters,
-                caches,
-                locks,
-                queues,
-                limits,
-                gateway,
-                previousLocations,
-                Map.of());
-    }
-
-    /** Creates a document without previous locations. */
-    public PolicyDocument(
-            int schemaVersion,
-            long generation,
-            String revision,
-            Workload workload,
-            Map<String, ClusterEntry> clusters,
-            Map<String, CacheEntry> caches,
-            Map<String, LockEntry> locks,
-            Map<String, QueueEntry> queues,
-            Map<String, LimitEntry> limits,
-            GatewayEntry gateway) {
-        this(
-                schemaVersion,
-                generation,
-                revision,
-                workload,
-                clusters,
-                caches,
-                locks,
-                queues,
-                limits,
-                gateway,
-                List.of());
-    }
-
-    /** Creates a document without routes. */
-    public PolicyDocument(
-            int schemaVersion,
-            long generation,
-            String revision,
-            Workload workload,
-            Map<String, ClusterEntry> clusters,
-            Map<String, CacheEntry> caches,
-            Map<String, LockEntry> locks,
-            Map<String, QueueEntry> queues,
-            Map<String, LimitEntry> limits) {
-        this(schemaVersion, generation, revision, workload, clusters, caches, locks, queues, limits, null);
     }
 
     /**
@@ -141,7 +76,19 @@ public record PolicyDocument(
             Map<String, CacheEntry> caches,
             Map<String, LockEntry> locks,
             Map<String, LimitEntry> limits) {
-        return new PolicyDocument(SCHEMA_VERSION, 0, "", workload, clusters, caches, locks, Map.of(), limits)
+        return new PolicyDocument(
+                        SCHEMA_VERSION,
+                        0,
+                        "",
+                        workload,
+                        clusters,
+                        caches,
+                        locks,
+                        Map.of(),
+                        limits,
+                        null,
+                        List.of(),
+                        Map.of())
                 .withQueues(Map.of());
     }
 

@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One queue of the policy document.
@@ -34,57 +35,12 @@ public record QueueEntry(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_NULL) Rate rate) {
 
-    /** The default of {@code maxDeadLetters}, and the fixed number of versions before 1.1.0. */
+    /** The default of {@code maxDeadLetters}. */
     public static final int DEFAULT_MAX_DEAD_LETTERS = 10_000;
 
-    /** Creates a queue that is not paused, and keeps the default number of dead letters. */
-    public QueueEntry(
-            String cluster,
-            String policy,
-            String keyPrefix,
-            int workers,
-            int maxAttempts,
-            Backoff backoff,
-            Duration visibilityTimeout,
-            Duration keepCompleted) {
-        this(
-                cluster,
-                policy,
-                keyPrefix,
-                workers,
-                maxAttempts,
-                backoff,
-                visibilityTimeout,
-                keepCompleted,
-                DEFAULT_MAX_DEAD_LETTERS,
-                false);
-    }
-
-    /** Creates a queue without a rate. */
-    public QueueEntry(
-            String cluster,
-            String policy,
-            String keyPrefix,
-            int workers,
-            int maxAttempts,
-            Backoff backoff,
-            Duration visibilityTimeout,
-            Duration keepCompleted,
-            int maxDeadLetters,
-            boolean paused) {
-        this(
-                cluster,
-                policy,
-                keyPrefix,
-                workers,
-                maxAttempts,
-                backoff,
-                visibilityTimeout,
-                keepCompleted,
-                maxDeadLetters,
-                paused,
-                null);
-    }
+    /** Gains a parameter with each new setting. */
+    @ApiStatus.Internal
+    public QueueEntry {}
 
     /** Jackson omits a value that this filter equals, so existing documents keep their revision. */
     static final class DefaultDeadLetters {

@@ -39,7 +39,9 @@ final class TokenRequirement {
         return LimitEntry.builder(limit.cluster(), limit.keyPrefix(), LimitEntry.Algorithm.FixedWindow, nothing, key)
                 .policy(limit.policy())
                 .mode(limit.mode())
-                .when(new LimitEntry.When(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false))
+                .when(new LimitEntry.When(
+                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false, List.of(), List.of(),
+                        false))
                 .response(response)
                 .onRedisFailure(limit.onRedisFailure())
                 .jwt(limit.jwt())

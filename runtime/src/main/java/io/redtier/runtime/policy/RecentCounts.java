@@ -115,7 +115,8 @@ public final class RecentCounts {
                     new LimitCounts(
                             result.equals("allowed") ? gain : 0,
                             result.equals("rejected") ? gain : 0,
-                            result.equals("shadow_rejected") ? gain : 0),
+                            result.equals("shadow_rejected") ? gain : 0,
+                            Map.of()),
                     LimitCounts::plus);
         });
         rejectedKeys

@@ -79,7 +79,7 @@ final class AttemptRecorder {
                                 job.counted(),
                                 site.policy().backoff(),
                                 ThreadLocalRandom.current().nextDouble());
-        byte[] event = JobEvents.encode(new JobEvent(type, job.id(), job.attempt(), progress, text));
+        byte[] event = JobEvents.encode(new JobEvent(type, job.id(), job.attempt(), progress, text, null));
         if (!site.store().fail(job, text, delay, spared, event, site.policy().maxDeadLetters(), id -> work.overflow()
                 .delete(site, id))) {
             return false;

@@ -62,7 +62,8 @@ final class Clients {
                     cluster.primaryName(),
                     true,
                     cluster.bindingPath(),
-                    cluster.sharded());
+                    cluster.sharded(),
+                    null);
             return create(encrypted, settings, binding, nodes);
         }
     }

@@ -2,7 +2,6 @@ package io.redtier.runtime.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.declared.PolicyFields;
 import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
@@ -58,7 +57,7 @@ class EntryBuildersTest {
 
     private static List<Object> setAll(Class<?> entry, Object builder) throws ReflectiveOperationException {
         List<Object> values = new ArrayList<>();
-        for (RecordComponent component : PolicyFields.components(entry)) {
+        for (RecordComponent component : entry.getRecordComponents()) {
             Object value = sample(component.getType(), values.size() + 2);
             builder.getClass()
                     .getMethod(component.getName(), component.getType())
@@ -70,7 +69,7 @@ class EntryBuildersTest {
 
     private static List<Object> components(Record entry) throws ReflectiveOperationException {
         List<Object> values = new ArrayList<>();
-        for (RecordComponent component : PolicyFields.components(entry.getClass())) {
+        for (RecordComponent component : entry.getClass().getRecordComponents()) {
             values.add(entry.getClass().getMethod(component.getName()).invoke(entry));
         }
         return values;

@@ -71,6 +71,7 @@ class GatewayEntryTest {
     void readsTheCallsOfAServiceThatDoesNotCountUnknownHosts() {
         String report = "{\"instance\":\"a\",\"revision\":\"r\",\"gateway\":{\"calls\":3,\"unmatched\":1}}";
 
-        assertThat(InstanceReport.read(report).orElseThrow().gateway()).isEqualTo(new GatewayCalls(3, 1, null, null));
+        assertThat(InstanceReport.read(report).orElseThrow().gateway())
+                .isEqualTo(new GatewayCalls(3, 1, null, null, null));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LoadLimitTest {
@@ -44,7 +45,8 @@ class LoadLimitTest {
                 {"instance":"a","generation":1,"revision":"r",
                  "caches":{"products":{"hits":1,"misses":2,"loads":2,"stampedesAverted":0,"withheld":0}}}""";
         InstanceReport report = InstanceReport.read(old).orElseThrow();
-        assertThat(report.caches().get("products")).isEqualTo(new InstanceReport.CacheCounts(1, 2, 2, 0));
+        assertThat(report.caches().get("products"))
+                .isEqualTo(new InstanceReport.CacheCounts(1, 2, 2, 0, 0, Map.of(), 0, 0, 0, 0, 0));
         assertThat(report.write()).doesNotContain("loadsInFlight", "sharedLoads", "rejectedLoads");
     }
 }

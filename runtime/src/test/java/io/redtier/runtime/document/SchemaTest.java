@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
-import io.redtier.runtime.declared.PolicyFields;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,10 +57,10 @@ class SchemaTest {
         assertThat(properties.fieldNames())
                 .as(record.getSimpleName())
                 .toIterable()
-                .containsExactlyElementsOf(PolicyFields.components(record).stream()
+                .containsExactlyElementsOf(Stream.of(record.getRecordComponents())
                         .map(RecordComponent::getName)
                         .toList());
-        for (RecordComponent component : PolicyFields.components(record)) {
+        for (RecordComponent component : record.getRecordComponents()) {
             JsonNode property = properties.get(component.getName());
             if (component.getType().isEnum()) {
                 List<String> constants = StreamSupport.stream(

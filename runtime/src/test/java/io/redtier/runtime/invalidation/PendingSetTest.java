@@ -54,7 +54,8 @@ class PendingSetTest {
 
     @Test
     void anOverflowPurgesAResponseCacheAndFreesItsMemory() {
-        CacheEntry responses = POLICY.withHttp(new HttpCaching(List.of("GET"), List.of("/**"), List.of()));
+        CacheEntry responses = POLICY.withHttp(
+                new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), false));
 
         set.add(responses, Target.keys(List.of("2")), null);
 

@@ -23,20 +23,7 @@ import org.junit.jupiter.api.Test;
 class LimitIndexTest {
     private static PreparedLimit prepared(String name, When when) {
         LimitEntry plain = limit(name, LimitEntry.Algorithm.FixedWindow, new Rate(1, Duration.ofMinutes(1), null));
-        return new PreparedLimit(
-                name,
-                new LimitEntry(
-                        plain.cluster(),
-                        plain.policy(),
-                        plain.keyPrefix(),
-                        plain.mode(),
-                        plain.algorithm(),
-                        plain.rate(),
-                        plain.key(),
-                        when,
-                        plain.cost(),
-                        plain.response(),
-                        plain.onRedisFailure()));
+        return new PreparedLimit(name, plain.toBuilder().when(when).build());
     }
 
     private static When paths(String... paths) {
@@ -44,7 +31,17 @@ class LimitIndexTest {
     }
 
     private static When tenant(String name) {
-        return new When(List.of(), List.of(), List.of(new HeaderMatch("X-Tenant", name)), List.of(), List.of());
+        return new When(
+                List.of(),
+                List.of(),
+                List.of(new HeaderMatch("X-Tenant", name)),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                false);
     }
 
     @Test
@@ -94,7 +91,12 @@ class LimitIndexTest {
                                 .map(value -> new HeaderMatch("X-Tenant", value))
                                 .toList(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        List.of(),
+                        null,
+                        List.of(),
+                        List.of(),
+                        false));
     }
 
     @Property(seed = "1", tries = 300)

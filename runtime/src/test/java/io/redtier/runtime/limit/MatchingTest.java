@@ -7,7 +7,6 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.HeaderMatch;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.KeyPart.Source;
-import io.redtier.runtime.document.LimitEntry.Response;
 import io.redtier.runtime.document.LimitEntry.When;
 import io.redtier.runtime.document.Network;
 import java.time.Duration;
@@ -124,8 +123,9 @@ class MatchingTest {
         List<Network> office = List.of(Network.parse("10.0.0.0/8"), Network.parse("fd00::/8"));
         List<Network> guests = List.of(Network.parse("10.8.0.0/15"));
         List<HeaderMatch> headers = plan == null ? List.of() : List.of(new HeaderMatch("x-plan", "free"));
-        LimitEntry limit =
-                limit(new When(List.of(), List.of(), headers, office, guests), new KeyPart(Source.Constant, "all"));
+        LimitEntry limit = limit(
+                new When(List.of(), List.of(), headers, office, guests, List.of(), null, List.of(), List.of(), false),
+                new KeyPart(Source.Constant, "all"));
         RequestAttributes request = RequestAttributes.builder()
                 .clientIp(client)
                 .header("X-Plan", plan)
@@ -137,7 +137,17 @@ class MatchingTest {
     @Test
     void whoIsNotKnownIsInNoNetwork() {
         LimitEntry outside = limit(
-                new When(List.of(), List.of(), List.of(), List.of(), List.of(Network.parse("10.0.0.0/8"))),
+                new When(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(Network.parse("10.0.0.0/8")),
+                        List.of(),
+                        null,
+                        List.of(),
+                        List.of(),
+                        false),
                 new KeyPart(Source.Constant, "all"));
 
         assertThat(AnonymousSubject.of(outside, RequestAttributes.builder().build()))
@@ -193,17 +203,14 @@ class MatchingTest {
     }
 
     private static LimitEntry limit(long rate, When when, KeyPart... key) {
-        return new LimitEntry(
-                "shop/shop",
-                "shop/limits",
-                "rl:",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.FixedWindow,
-                new LimitEntry.Rate(rate, Duration.ofSeconds(1), null),
-                List.of(key),
-                when,
-                1,
-                new Response(429, Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        return LimitEntry.builder(
+                        "shop/shop",
+                        "rl:",
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(rate, Duration.ofSeconds(1), null),
+                        List.of(key))
+                .policy("shop/limits")
+                .when(when)
+                .build();
     }
 }

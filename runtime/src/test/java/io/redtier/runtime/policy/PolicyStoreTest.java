@@ -71,7 +71,9 @@ class PolicyStoreTest {
                         Map.of(),
                         null,
                         Features.SUPPORTED,
-                        Map.of()));
+                        Map.of(),
+                        List.of(),
+                        List.of()));
         store.offer("the test", DAMAGED);
         InstanceReport report = store.report(Set.of());
         assertThat(report.generation()).isEqualTo(1);

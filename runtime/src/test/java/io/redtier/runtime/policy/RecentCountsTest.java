@@ -8,7 +8,9 @@ import io.redtier.runtime.document.InstanceReport;
 import io.redtier.runtime.document.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.InstanceReport.LimitCounts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +22,7 @@ class RecentCountsTest {
     @Test
     void staleReadsAlsoCountAsHits() {
         count("redtier.cache.calls", "cache", "products", "stale", 3);
-        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), 0, 0, 0, 3));
+        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), 0, 0, 0, 3, 0));
     }
 
     @Test
@@ -34,7 +36,22 @@ class RecentCountsTest {
     }
 
     private String report() {
-        return new InstanceReport("a", 1, "r", null, counts.caches(), Map.of()).write();
+        return new InstanceReport(
+                        "a",
+                        1,
+                        "r",
+                        null,
+                        counts.caches(),
+                        Map.of(),
+                        Set.of(),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        Set.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of())
+                .write();
     }
 
     @Test
@@ -56,24 +73,31 @@ class RecentCountsTest {
         count("redtier.lock.calls", "lock", "payment", "acquired", 3);
 
         assertThat(counts.caches())
-                .isEqualTo(Map.of("products", new CacheCounts(9, 1, 3, 2), "feeds", new CacheCounts(0, 4, 0, 0, 6)));
+                .isEqualTo(Map.of(
+                        "products",
+                        new CacheCounts(9, 1, 3, 2, 0, Map.of(), 0, 0, 0, 0, 0),
+                        "feeds",
+                        new CacheCounts(0, 4, 0, 0, 6, Map.of(), 0, 0, 0, 0, 0)));
         assertThat(counts.limits())
                 .isEqualTo(Map.of(
-                        "per-user", new LimitCounts(5, 2, 0, Map.of("ann", 2L)), "per-ip", new LimitCounts(0, 0, 3)));
+                        "per-user",
+                        new LimitCounts(5, 2, 0, Map.of("ann", 2L)),
+                        "per-ip",
+                        new LimitCounts(0, 0, 3, Map.of())));
     }
 
     @Test
     void forgetsWhatIsOlderThanAMinute() {
         count("redtier.limit.decisions", "limit", "per-user", "allowed", 100);
         for (int i = 0; i < 6; i++) {
-            assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(100 + i, 0, 0));
+            assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(100 + i, 0, 0, Map.of()));
             now.addAndGet(Duration.ofSeconds(10).toNanos());
             count("redtier.limit.decisions", "limit", "per-user", "allowed", 1);
         }
         now.addAndGet(Duration.ofSeconds(10).toNanos());
-        assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(5, 0, 0));
+        assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(5, 0, 0, Map.of()));
         now.addAndGet(Duration.ofMinutes(5).toNanos());
-        assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(0, 0, 0));
+        assertThat(counts.limits()).containsEntry("per-user", new LimitCounts(0, 0, 0, Map.of()));
     }
 
     private void count(String meter, String tag, String name, String result, int times) {

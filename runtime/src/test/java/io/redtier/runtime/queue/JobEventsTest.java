@@ -20,7 +20,7 @@ class JobEventsTest {
 
     @Test
     void anEventWithoutAResultHasTheReleasedFormat() {
-        JobEvent event = new JobEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null);
+        JobEvent event = new JobEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null, null);
 
         assertThat(text(event)).isEqualTo(RELEASED);
         assertThat(JobEvents.decode(RELEASED)).isEqualTo(event);

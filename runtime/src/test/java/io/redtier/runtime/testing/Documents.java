@@ -11,7 +11,6 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
-import io.redtier.runtime.document.LimitEntry.Response;
 import io.redtier.runtime.document.LimitEntry.When;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -55,45 +54,24 @@ public final class Documents {
 
     public static CacheEntry cache(
             StampedeProtection.Mode protection, Duration maxWait, OnRedisFailure.Mode onRedisFailure) {
-        return new CacheEntry(
-                CLUSTER,
-                "shop/catalog",
-                "catalog:",
-                CacheEntry.Strategy.CacheAside,
-                Duration.ofHours(1),
-                10,
-                Duration.ofSeconds(30),
-                null,
-                new StampedeProtection(protection, Duration.ofSeconds(10), maxWait, 1.0),
-                new Storage(Storage.Format.Json, 1024, 256L),
-                null,
-                CacheEntry.ReadFrom.Primary,
-                new OnRedisFailure(onRedisFailure, null),
-                CacheEntry.Invalidation.Delete,
-                null,
-                null);
+        return CacheEntry.builder(CLUSTER, "catalog:", Duration.ofHours(1))
+                .policy("shop/catalog")
+                .ttlJitterPercent(10)
+                .negativeTtl(Duration.ofSeconds(30))
+                .stampedeProtection(new StampedeProtection(protection, Duration.ofSeconds(10), maxWait, 1.0))
+                .storage(new Storage(Storage.Format.Json, 1024, 256L))
+                .onRedisFailure(new OnRedisFailure(onRedisFailure, null))
+                .invalidation(CacheEntry.Invalidation.Delete)
+                .build();
     }
 
     /** A cache whose changes are written within 100 ms, ten at a time. */
     public static CacheEntry writeBehind(long maxPending) {
         CacheEntry plain = cache(Duration.ofSeconds(30), OnRedisFailure.Mode.Bypass);
-        return new CacheEntry(
-                plain.cluster(),
-                plain.policy(),
-                plain.keyPrefix(),
-                CacheEntry.Strategy.WriteBehind,
-                plain.ttl(),
-                plain.ttlJitterPercent(),
-                plain.negativeTtl(),
-                null,
-                plain.stampedeProtection(),
-                plain.storage(),
-                null,
-                plain.readFrom(),
-                plain.onRedisFailure(),
-                plain.invalidation(),
-                null,
-                new CacheEntry.WriteBehind(Duration.ofMillis(100), 10, maxPending, 3));
+        return plain.toBuilder()
+                .strategy(CacheEntry.Strategy.WriteBehind)
+                .writeBehind(new CacheEntry.WriteBehind(Duration.ofMillis(100), 10, maxPending, 3))
+                .build();
     }
 
     /** The same with all caches read from replicas. */
@@ -128,7 +106,10 @@ public final class Documents {
                 3,
                 new QueueEntry.Backoff(Duration.ofMillis(100), 2, Duration.ofSeconds(1)),
                 visibilityTimeout,
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
     }
 
     /** Nothing but queues. */
@@ -161,18 +142,17 @@ public final class Documents {
             Rate rate,
             LimitEntry.Mode mode,
             LimitEntry.OnRedisFailure onRedisFailure) {
-        return new LimitEntry(
-                CLUSTER,
-                "shop/catalog-limits",
-                "rl:shop:catalog-limits:" + name + ":",
-                mode,
-                algorithm,
-                rate,
-                List.of(new KeyPart(KeyPart.Source.Header, "X-User-Id")),
-                new When(List.of("/api/**"), List.of("GET", "POST")),
-                1,
-                new Response(429, Response.Headers.Draft),
-                onRedisFailure);
+        return LimitEntry.builder(
+                        CLUSTER,
+                        "rl:shop:catalog-limits:" + name + ":",
+                        algorithm,
+                        rate,
+                        List.of(new KeyPart(KeyPart.Source.Header, "X-User-Id")))
+                .policy("shop/catalog-limits")
+                .mode(mode)
+                .when(new When(List.of("/api/**"), List.of("GET", "POST")))
+                .onRedisFailure(onRedisFailure)
+                .build();
     }
 
     /** One cache {@code products}, one lock {@code payment}, and the given limits. */

@@ -20,28 +20,17 @@ public class ResponseCachingPolicyTest {
     private static final long NOW = 1_793_000_000_000L;
 
     public static CacheEntry policy(CacheEntry.OnRedisFailure.Mode mode) {
-        return new CacheEntry(
-                        "shop/shop",
-                        "shop/hello",
-                        "hello:",
-                        CacheEntry.Strategy.CacheAside,
-                        Duration.ofMinutes(10),
-                        0,
-                        Duration.ofSeconds(30),
-                        null,
-                        new CacheEntry.StampedeProtection(
-                                CacheEntry.StampedeProtection.Mode.Lock,
-                                Duration.ofSeconds(10),
-                                Duration.ofSeconds(2),
-                                1),
-                        new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null),
-                        null,
-                        CacheEntry.ReadFrom.Primary,
-                        new CacheEntry.OnRedisFailure(mode, null),
-                        CacheEntry.Invalidation.Delete,
-                        null,
-                        null)
-                .withHttp(new HttpCaching(List.of("GET"), List.of("/**"), List.of()));
+        return CacheEntry.builder("shop/shop", "hello:", Duration.ofMinutes(10))
+                .policy("shop/hello")
+                .negativeTtl(Duration.ofSeconds(30))
+                .stampedeProtection(new CacheEntry.StampedeProtection(
+                        CacheEntry.StampedeProtection.Mode.Lock, Duration.ofSeconds(10), Duration.ofSeconds(2), 1))
+                .storage(new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null))
+                .onRedisFailure(new CacheEntry.OnRedisFailure(mode, null))
+                .invalidation(CacheEntry.Invalidation.Delete)
+                .build()
+                .withHttp(
+                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), false));
     }
 
     private static final CacheEntry POLICY = policy(CacheEntry.OnRedisFailure.Mode.Bypass);

@@ -37,14 +37,32 @@ final class CapacityPolicies {
                 "reserved", forAll("reserved").withReservation(new LimitEntry.Reservation(5)));
         LockEntry lock = new LockEntry(Policies.CLUSTER, "bench/app", "bench:", MINUTE, MINUTE, true, true, 0);
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofSeconds(1), 2, MINUTE);
-        QueueEntry queue = new QueueEntry(Policies.CLUSTER, "bench/app", "bench:", 5, 3, backoff, MINUTE, HOUR);
+        QueueEntry queue = new QueueEntry(
+                Policies.CLUSTER,
+                "bench/app",
+                "bench:",
+                5,
+                3,
+                backoff,
+                MINUTE,
+                HOUR,
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return PolicyDocument.of(workload("app"), clusters(shards), caches, Map.of("payment", lock), limits)
                 .withQueues(Map.of("mails", queue))
                 .withGeneration(1);
     }
 
     static PolicyDocument sidecar(Shards shards) {
-        HttpCaching http = new HttpCaching(List.of("GET"), List.of("/cached/*"), List.of(), HttpCaching.CacheMode.All);
+        HttpCaching http = new HttpCaching(
+                List.of("GET"),
+                List.of("/cached/*"),
+                List.of(),
+                HttpCaching.CacheMode.All,
+                List.of(),
+                List.of(),
+                false);
         Map<String, CacheEntry> caches =
                 Map.of("pages", cache("pages").http(http).build());
         return PolicyDocument.of(workload("sidecar"), clusters(shards), caches, Map.of(), Map.of("per-user", PER_USER))

@@ -111,18 +111,15 @@ final class GatewayServers implements AutoCloseable {
 
     /** The limit fails closed, so a decision without Redis ends the benchmark instead of improving its result. */
     private static PolicyDocument document(RedisProcess redis) {
-        LimitEntry limit = new LimitEntry(
-                CLUSTER,
-                POLICY,
-                "rl:bench:edge:per-user:",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.TokenBucket,
-                new LimitEntry.Rate(PER_SECOND, Duration.ofSeconds(1), PER_SECOND),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "X-User-Id")),
-                LimitEntry.When.ALWAYS,
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Deny);
+        LimitEntry limit = LimitEntry.builder(
+                        CLUSTER,
+                        "rl:bench:edge:per-user:",
+                        LimitEntry.Algorithm.TokenBucket,
+                        new LimitEntry.Rate(PER_SECOND, Duration.ofSeconds(1), PER_SECOND),
+                        List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "X-User-Id")))
+                .policy(POLICY)
+                .onRedisFailure(LimitEntry.OnRedisFailure.Deny)
+                .build();
         RouteEntry route = new RouteEntry(
                 "HTTPRoute/bench",
                 "Gateway/bench/traefik",

@@ -24,7 +24,17 @@ final class IdleWorkers {
     static QueueEntry queue() {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
         return new QueueEntry(
-                Policies.CLUSTER, "bench/queues", "bench:", 8, 3, backoff, Duration.ofMinutes(1), Duration.ZERO);
+                Policies.CLUSTER,
+                "bench/queues",
+                "bench:",
+                8,
+                3,
+                backoff,
+                Duration.ofMinutes(1),
+                Duration.ZERO,
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
     }
 
     /** Returns the scripts per job, without the polls that the instances also send while there are no jobs. */

@@ -189,7 +189,10 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
                 3,
                 new QueueEntry.Backoff(Duration.ofSeconds(2), 2, Duration.ofMinutes(1)),
                 Duration.ofSeconds(30),
-                Duration.ofHours(1));
+                Duration.ofHours(1),
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         return SidecarPolicies.document(redis, Map.of()).withQueues(Map.of("mails", mails, "java", mails));
     }
 }

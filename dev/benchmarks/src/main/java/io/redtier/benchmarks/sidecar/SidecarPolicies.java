@@ -25,18 +25,15 @@ final class SidecarPolicies {
 
     /** Returns a limit that is never reached. */
     static LimitEntry limit(String name, LimitEntry.KeyPart key, LimitEntry.When when) {
-        return new LimitEntry(
-                CLUSTER,
-                "bench/limits",
-                "rl:bench:limits:" + name + ":",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.TokenBucket,
-                new LimitEntry.Rate(1_000_000, Duration.ofSeconds(1), 1_000_000L),
-                List.of(key),
-                when,
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        return LimitEntry.builder(
+                        CLUSTER,
+                        "rl:bench:limits:" + name + ":",
+                        LimitEntry.Algorithm.TokenBucket,
+                        new LimitEntry.Rate(1_000_000, Duration.ofSeconds(1), 1_000_000L),
+                        List.of(key))
+                .policy("bench/limits")
+                .when(when)
+                .build();
     }
 
     static PolicyDocument document(RedisProcess redis, Map<String, LimitEntry> limits) {
@@ -58,27 +55,22 @@ final class SidecarPolicies {
 
     /** @param near what each process keeps in its memory, as nginx does; null: nothing */
     private static CacheEntry cache(String paths, CacheEntry.NearCache near) {
-        return new CacheEntry(
-                        CLUSTER,
-                        "bench/cache",
-                        "bench:",
-                        CacheEntry.Strategy.CacheAside,
-                        Duration.ofHours(1),
-                        10,
-                        null,
-                        null,
-                        new CacheEntry.StampedeProtection(
-                                CacheEntry.StampedeProtection.Mode.Lock,
-                                Duration.ofSeconds(10),
-                                Duration.ofSeconds(2),
-                                1),
-                        new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null),
-                        near,
-                        CacheEntry.ReadFrom.Primary,
-                        new CacheEntry.OnRedisFailure(CacheEntry.OnRedisFailure.Mode.Bypass, null),
-                        CacheEntry.Invalidation.Delete,
-                        null,
-                        null)
-                .withHttp(new HttpCaching(List.of("GET"), List.of(paths), List.of(), HttpCaching.CacheMode.All));
+        return CacheEntry.builder(CLUSTER, "bench:", Duration.ofHours(1))
+                .policy("bench/cache")
+                .ttlJitterPercent(10)
+                .stampedeProtection(new CacheEntry.StampedeProtection(
+                        CacheEntry.StampedeProtection.Mode.Lock, Duration.ofSeconds(10), Duration.ofSeconds(2), 1))
+                .storage(new CacheEntry.Storage(CacheEntry.Storage.Format.Json, 1 << 20, null))
+                .nearCache(near)
+                .invalidation(CacheEntry.Invalidation.Delete)
+                .build()
+                .withHttp(new HttpCaching(
+                        List.of("GET"),
+                        List.of(paths),
+                        List.of(),
+                        HttpCaching.CacheMode.All,
+                        List.of(),
+                        List.of(),
+                        false));
     }
 }

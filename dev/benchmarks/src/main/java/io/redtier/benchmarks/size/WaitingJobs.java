@@ -38,7 +38,10 @@ final class WaitingJobs {
                 3,
                 new QueueEntry.Backoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1)),
                 Duration.ofMinutes(1),
-                Duration.ZERO);
+                Duration.ZERO,
+                QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
+                false,
+                null);
         try (Redtier redtier = Policies.connected(Redtier.builder()
                 .document(Policies.document(redis.address(), Map.of(), false)
                         .withQueues(Map.of("few", entry, "many", entry))))) {

@@ -116,18 +116,15 @@ class RequestsFuzzTest {
         } catch (IllegalArgumentException e) {
             return true;
         }
-        LimitEntry limit = new LimitEntry(
-                "shop/redis",
-                "shop/limits",
-                "rl:",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.FixedWindow,
-                new LimitEntry.Rate(1, Duration.ofHours(1), null),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)),
-                new LimitEntry.When(List.of(pattern), List.of()),
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        LimitEntry limit = LimitEntry.builder(
+                        "shop/redis",
+                        "rl:",
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(1, Duration.ofHours(1), null),
+                        List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)))
+                .policy("shop/limits")
+                .when(new LimitEntry.When(List.of(pattern), List.of()))
+                .build();
         PolicyDocument document = PolicyDocument.of(
                 new Workload("shop", "Deployment", "shop"), Map.of(), Map.of(), Map.of(), Map.of("limit", limit));
         return !LimitPreview.of(document, request).isEmpty();

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.redtier.runtime.declared.PolicyFields;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
@@ -103,7 +102,7 @@ final class EntrySchemas {
             }
             schema.set("items", schema(path + "/*", list.getActualTypeArguments()[0], crd.path("items"), false));
         } else if (type instanceof Class<?> owner && owner.isRecord() && owner != Network.class) {
-            for (RecordComponent component : PolicyFields.components(owner)) {
+            for (RecordComponent component : owner.getRecordComponents()) {
                 String name = component.getName();
                 JsonNode source = crd.path("properties").path(name);
                 ObjectNode field = schema(path + "/" + name, typeOf(component), source, requires(schema, name));

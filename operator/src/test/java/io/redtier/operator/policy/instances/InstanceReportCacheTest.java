@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is remembered of instances, and when they are asked about again. */
@@ -114,6 +115,21 @@ class InstanceReportCacheTest {
     }
 
     private static String report(long generation) {
-        return new InstanceReport("a", generation, DOCUMENT.revision(), null, Map.of(), Map.of()).write();
+        return new InstanceReport(
+                        "a",
+                        generation,
+                        DOCUMENT.revision(),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        Set.of(),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        Set.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of())
+                .write();
     }
 }

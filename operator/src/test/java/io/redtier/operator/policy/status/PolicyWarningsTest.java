@@ -122,7 +122,20 @@ class PolicyWarningsTest {
                 .with(
                         new Instances(
                                 List.of(new InstanceReport(
-                                        "a", 1, "r", null, Map.of(), Map.of(), Set.of(), List.of(untrusted))),
+                                        "a",
+                                        1,
+                                        "r",
+                                        null,
+                                        Map.of(),
+                                        Map.of(),
+                                        Set.of(),
+                                        List.of(untrusted),
+                                        Map.of(),
+                                        null,
+                                        Set.of(),
+                                        Map.of(),
+                                        List.of(),
+                                        List.of())),
                                 List.of()),
                         false,
                         Duration.ofMinutes(1));

@@ -46,8 +46,10 @@ public class RecentActivityTest {
         PolicyStatus status = show(
                 null,
                 NOW,
-                report(Map.of("mine", new LimitCounts(1200, 3, 0), "theirs", new LimitCounts(1, 1, 1))),
-                report(Map.of("mine", new LimitCounts(34, 1, 99), "gone", new LimitCounts(1, 1, 1))));
+                report(Map.of(
+                        "mine", new LimitCounts(1200, 3, 0, Map.of()), "theirs", new LimitCounts(1, 1, 1, Map.of()))),
+                report(Map.of(
+                        "mine", new LimitCounts(34, 1, 99, Map.of()), "gone", new LimitCounts(1, 1, 1, Map.of()))));
 
         assertThat(status.getLimits()).singleElement().satisfies(limit -> {
             assertThat(limit.getName()).isEqualTo("mine");
@@ -61,8 +63,8 @@ public class RecentActivityTest {
 
     @Test
     void isWrittenOnceAMinuteAndOnlyIfItChanges() {
-        PolicyStatus first = show(null, NOW, report(Map.of("mine", new LimitCounts(10, 0, 0))));
-        InstanceReport busier = report(Map.of("mine", new LimitCounts(20, 0, 0)));
+        PolicyStatus first = show(null, NOW, report(Map.of("mine", new LimitCounts(10, 0, 0, Map.of()))));
+        InstanceReport busier = report(Map.of("mine", new LimitCounts(20, 0, 0, Map.of())));
 
         assertThat(show(first, NOW.plusSeconds(59), busier).getLimits()).isEqualTo(first.getLimits());
         PolicyStatus second = show(first, NOW.plusSeconds(60), busier);
@@ -151,17 +153,14 @@ public class RecentActivityTest {
     }
 
     public static LimitEntry limit(String policy) {
-        return new LimitEntry(
-                "shop/shop",
-                policy,
-                "rl:" + policy.replace('/', ':') + ":x:",
-                LimitEntry.Mode.Enforce,
-                LimitEntry.Algorithm.FixedWindow,
-                new LimitEntry.Rate(1, Duration.ofHours(1), null),
-                List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)),
-                new LimitEntry.When(List.of(), List.of()),
-                1,
-                new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft),
-                LimitEntry.OnRedisFailure.Allow);
+        return LimitEntry.builder(
+                        "shop/shop",
+                        "rl:" + policy.replace('/', ':') + ":x:",
+                        LimitEntry.Algorithm.FixedWindow,
+                        new LimitEntry.Rate(1, Duration.ofHours(1), null),
+                        List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null)))
+                .policy(policy)
+                .when(new LimitEntry.When(List.of(), List.of()))
+                .build();
     }
 }

@@ -42,7 +42,20 @@ class UncachedValuesTest {
                         SHOP, Map.of(), POLICY.part().caches(), Map.of(), Map.of())
                 .withGeneration(1);
         String sent = new InstanceReport(
-                        "one", 1, document.revision(), null, Map.of(), Map.of(), Set.of(), List.of(), notCached)
+                        "one",
+                        1,
+                        document.revision(),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        Set.of(),
+                        List.of(),
+                        notCached,
+                        null,
+                        Set.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of())
                 .write();
         PublishResult result = new PublishResult(
                         SHOP,

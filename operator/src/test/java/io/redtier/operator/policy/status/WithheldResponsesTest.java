@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WithheldResponsesTest {
@@ -56,8 +57,20 @@ class WithheldResponsesTest {
                 1,
                 document.revision(),
                 null,
-                Map.of("pages", new CacheCounts(1, 1, 1, 0, withheld), "products", new CacheCounts(1, 1, 1, 0, 5)),
-                Map.of());
+                Map.of(
+                        "pages",
+                        new CacheCounts(1, 1, 1, 0, withheld, Map.of(), 0, 0, 0, 0, 0),
+                        "products",
+                        new CacheCounts(1, 1, 1, 0, 5, Map.of(), 0, 0, 0, 0, 0)),
+                Map.of(),
+                Set.of(),
+                List.of(),
+                Map.of(),
+                null,
+                Set.of(),
+                Map.of(),
+                List.of(),
+                List.of());
         PublishResult result = new PublishResult(
                         HELLO,
                         Map.of(policy.id(), new Decision(Acceptance.accepted(List.of()), InForce.CURRENT)),
