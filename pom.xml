@@ -57,6 +57,8 @@
   <properties>
     <!-- Where the sources are; a release says so. -->
     <repository.address />
+    <!-- The release that japicmp compares the libraries with. dev/api/record sets it. -->
+    <api.baseline>1.4.0</api.baseline>
     <!-- Of the JVMs of tests, which start often and live for a minute: what is compiled at length is never worth it. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -XX:-UseCodeCacheFlushing ${test.keystores} ${test.seeds} ${test.extensions} -Ddevcluster.skip-rule-budget=${test.skip-rule-budget} ${test.jvm-options}</argLine>
     <test.jvm-options />
@@ -546,8 +548,8 @@
         </plugin>
         <plugin>
           <!--
-            Fails the build when a released API changes incompatibly. src/api/<version>.jar holds the signatures of each release;
-            dev/api/record writes it.
+            Fails the build if the public packages are incompatible with the last release, except for the types and members
+            that have @ApiStatus.Internal. src/api/<version>.jar holds the signatures of that release.
           -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
@@ -558,76 +560,11 @@
                 <goal>cmp</goal>
               </goals>
             </execution>
-            <execution>
-              <id>1.2.0</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/api/1.2.0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>1.1.0</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/api/1.1.0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>1.0.0</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/api/1.0.0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>0.3.0</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/api/0.3.0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>0.2.0</id>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/api/0.2.0.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
           </executions>
           <configuration>
             <oldVersion>
               <file>
-                <path>${project.basedir}/src/api/1.3.0.jar</path>
+                <path>${project.basedir}/src/api/${api.baseline}.jar</path>
               </file>
             </oldVersion>
             <newVersion>
@@ -638,6 +575,9 @@
             <parameter>
               <accessModifier>protected</accessModifier>
               <includeExclusively>true</includeExclusively>
+              <excludes>
+                <exclude>@org.jetbrains.annotations.ApiStatus$Internal</exclude>
+              </excludes>
               <ignoreMissingClasses>true</ignoreMissingClasses>
               <onlyModified>true</onlyModified>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

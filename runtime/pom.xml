@@ -300,21 +300,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>0.1.0</id>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion>
-                <file>
-                  <path>${project.basedir}/src/api/0.1.0.jar</path>
-                </file>
-              </oldVersion>
-            </configuration>
-          </execution>
-        </executions>
         <configuration>
           <parameter>
             <includes>

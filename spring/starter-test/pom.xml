@@ -229,28 +229,11 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <!-- The latest release has the elements that are excluded below. -->
-          <execution>
-            <configuration>
-              <parameter>
-                <excludes combine.self="override" />
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
         <configuration>
           <parameter>
             <includes>
               <include>io.redtier.spring.test</include>
             </includes>
-            <!-- Added in 1.1.0. japicmp takes a new element of an annotation for an abstract method, although it has a default. -->
-            <excludes>
-              <exclude>io.redtier.spring.test.AutoConfigureTestRedtier#namespace()</exclude>
-              <exclude>io.redtier.spring.test.AutoConfigureTestRedtier#workload()</exclude>
-              <exclude>io.redtier.spring.test.RedtierTest#namespace()</exclude>
-              <exclude>io.redtier.spring.test.RedtierTest#workload()</exclude>
-            </excludes>
           </parameter>
         </configuration>
       </plugin>
