@@ -69,17 +69,14 @@ final class ApiReference {
         return Files.readString(PARTS.resolve(name));
     }
 
-    /** The anchors are those of 0.3.0, whose index contained the fields and the validation messages. */
     private static String indexRow(JsonNode crd) {
         String kind = kind(crd);
-        String anchor = "<a id=\"" + kind.toLowerCase(Locale.ROOT) + "%s\"></a>";
-        String link = anchor + "[%s](" + fileName(kind) + "%s)";
+        String link = "[%s](" + fileName(kind) + "%s)";
         return row(
-                link.formatted("", kind, ""),
+                link.formatted(kind, ""),
                 shortNames(crd),
-                anchor.formatted("-validation-messages")
-                        + link.formatted("-spec", "spec", "#spec") + ", "
-                        + link.formatted("-status", "status", "#status")
+                link.formatted("spec", "#spec") + ", "
+                        + link.formatted("status", "#status")
                         + (POLICY_STATUS.containsKey(kind) ? ", [shared status](" + POLICY_STATUS_PAGE + ")" : ""));
     }
 
