@@ -27,8 +27,8 @@ public @interface RateLimited {
 
     /**
      * Who is counted: a parameter or a property of one, such as {@code #tenant} or {@code #order.customer.id}; with
-     * Spring any SpEL. The value can be a scalar, a record, a Kotlin data class or a list of these.
-     * Default: all callers together.
+     * Spring any SpEL. The value can be a scalar, a record, a Kotlin data class, or a list or set of these. Equal sets are
+     * the same key. Default: all callers together.
      */
     String key() default "";
 
