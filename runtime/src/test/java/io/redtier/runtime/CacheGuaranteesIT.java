@@ -145,24 +145,25 @@ class CacheGuaranteesIT {
     }
 
     @Test
-    void aLoaderOfAnOldLibraryAndAWriterOfThisOneExcludeEachOther() {
-        try (Redtier redtier = withProducts(
-                        REDIS.server(), "\"ttl\": \"1h\", \"stampedeProtection\": {\"maxWait\": \"1ms\"}");
-                Jedis redis = REDIS.server().connect()) {
+    void theValuesLeasesAndPurgesThatVersion010WroteApply() {
+        String fields = "\"ttl\": \"1h\", \"stampedeProtection\": {\"maxWait\": \"1ms\"}";
+        try (Jedis redis = REDIS.server().connect()) {
             OldScripts old = new OldScripts(redis);
-            Cache<String> products = redtier.cache("products", String.class);
-            products.put("42", "new", (key, value) -> assertThat(old.eval("cache_lease", KEYS, "old", 9000, 1, "s", 0))
-                    .isEqualTo(List.of(0L)));
-            assertThat(old.eval("cache_lease", KEYS, "old", 9000, 1, "s", 0)).isEqualTo(List.of(2L));
-            assertThat(products.get("42", key -> "loaded").source()).isEqualTo(Source.BYPASS);
-            products.put("42", "newer", (key, value) -> {});
-            assertThat(old.eval("cache_store", KEYS, "old", 0, 9000, "", "", "older"))
-                    .isEqualTo(0L);
-            // A writer of the old library.
-            old.eval("cache_invalidate", KEYS, "old", 9000, "", "");
-            assertThat(products.get("42", key -> "loaded").source()).isEqualTo(Source.BYPASS);
-            old.eval("cache_store", KEYS, "old", 1, 9000, "", "", "\"written\"");
-            assertThat(products.get("42", key -> "never").value()).isEqualTo("written");
+            try (Redtier redtier = withProducts(REDIS.server(), fields)) {
+                Cache<String> products = redtier.cache("products", String.class);
+                assertThat(old.eval("cache_lease", KEYS, "old", 600_000, 1, "s", 0))
+                        .isEqualTo(List.of(2L));
+                assertThat(products.get("42", key -> "loaded").source()).isEqualTo(Source.BYPASS);
+                old.eval("cache_store", KEYS, "old", 0, 600_000, "", "", "\"stored\"");
+                assertThat(products.get("42", key -> "loaded").value()).isEqualTo("stored");
+            }
+            old.eval("cache_generation", List.of("catalog:products:generation"), 600_000, "", "");
+            try (Redtier redtier = withProducts(REDIS.server(), fields)) {
+                assertThat(redtier.cache("products", String.class)
+                                .get("42", key -> "loaded")
+                                .value())
+                        .isEqualTo("loaded");
+            }
         }
     }
 

@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.OldScripts;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.TaggedCaches;
 import io.redtier.testredis.RedisServers;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** An invalidated tag stays invalidated: during a load, when Redis loses the log, and next to older libraries. */
+/** An invalidated tag stays invalidated: during a load, when Redis loses the log, and when tags are enabled or disabled. */
 @Timeout(300)
 class CacheTagGuaranteesIT {
     @RegisterExtension
@@ -142,17 +141,22 @@ class CacheTagGuaranteesIT {
     }
 
     @Test
-    void theLeaseScriptOfVersion010TreatsAValueWithTagsAsAbsent() {
-        try (Redtier one = instance(TAGS);
-                Jedis redis = REDIS.server().connect()) {
-            products(one).put("a", "tagged");
-            List<String> keys = List.of("catalog:products:{a}", "catalog:products:{a}:lease");
-            assertThat(new OldScripts(redis).eval("cache_lease", keys, "owner", 1000, 1, "s", 0))
-                    .isEqualTo(List.of(2L));
+    void aValueFromBeforeTagsWereEnabledStaysInvalidWhenTheyAreDisabled() {
+        try (Redtier before = instance("\"ttl\": \"1h\"")) {
+            before.cache("products", String.class).put("a", "old");
+        }
+        try (Redtier enabled = instance(TAGS)) {
+            products(enabled).invalidateTags("a");
+        }
+        try (Redtier disabled = instance("\"ttl\": \"1h\"")) {
+            assertThat(disabled.cache("products", String.class)
+                            .get("a", key -> "new")
+                            .value())
+                    .isEqualTo("new");
         }
     }
 
-    /** Like older libraries, an instance whose policy has no tags compares only generations. */
+    /** An instance that has yet to load the policy with tags compares only generations. */
     @Test
     void readersWithoutTagsLoseTheirOwnValuesAndCanStillInvalidateAll() {
         try (Redtier current = instance(TAGS);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
 
-/** Guarantees of a lock with lost replies, with many leases, and beside older libraries. */
+/** Guarantees of a lock with lost replies, with many leases, and after version 0.1.0. */
 @Timeout(300)
 class LockGuaranteesIT {
     private static final String KEY = "catalog:lock:payment:{7}";
@@ -124,8 +124,6 @@ class LockGuaranteesIT {
             LockHandle second = payment.tryAcquire("7").orElseThrow();
             assertThat(second.fencingToken().orElseThrow()).isGreaterThan(ahead);
             second.close();
-            long older = new FormatOne(redis).takeLock(KEY, "older", 1);
-            assertThat(older).isGreaterThan(second.fencingToken().orElseThrow());
         }
     }
 
@@ -141,32 +139,21 @@ class LockGuaranteesIT {
     }
 
     @Test
-    void olderLibrariesShareLocksAndTokensGrowOverBoth() throws Exception {
-        PolicyDocument document =
-                document(REDIS.server().address(), lock(Duration.ofMinutes(1), Duration.ofSeconds(40), true));
-        try (Redtier redtier = Instances.patient().document(document).build();
+    void aLockOfFormat1IsHeldUntilItExpiresAndItsCounterIsSurpassed() {
+        try (Redtier redtier = Instances.patient().document(document()).build();
                 Jedis redis = REDIS.server().connect()) {
-            FormatOne older = new FormatOne(redis);
+            // As if an earlier token had been given by a clock that was ten minutes ahead.
+            redis.set(KEY + ":fence", Long.toString((System.currentTimeMillis() + 600_000) * 1000));
+            long token = new FormatOne(redis).takeLock(KEY, "stopped", 600_000);
             Lock payment = redtier.lock("payment");
-            List<Long> tokens = new ArrayList<>();
-            for (int i = 0; i < 3; i++) {
-                tokens.add(older.takeLock(KEY, "older", 60_000));
-                assertThat(payment.tryAcquire("7")).isEmpty();
-                assertThat(payment.explain("7").lastToken()).isEqualTo(tokens.get(tokens.size() - 1));
-                assertThat(older.renewLock(KEY, "older", 60_000)).isTrue();
-                CompletableFuture<LockHandle> waiting = CompletableFuture.supplyAsync(() -> payment.acquire("7"));
-                eventually("it listens")
-                        .until(() -> redis.pubsubNumSub("catalog:lock:payment").get("catalog:lock:payment") == 1);
-                assertThat(older.releaseLock(KEY, "older", "catalog:lock:payment"))
-                        .isTrue();
-                try (LockHandle held = waiting.get(60, TimeUnit.SECONDS)) {
-                    tokens.add(held.fencingToken().orElseThrow());
-                    assertThat(older.takeLock(KEY, "older", 60_000)).isZero();
-                    assertThat(older.releaseLock(KEY, "older", "catalog:lock:payment"))
-                            .isFalse();
-                }
+            assertThat(payment.tryAcquire("7")).isEmpty();
+            assertThat(payment.explain("7").lastToken()).isEqualTo(token);
+
+            redis.pexpireAt(KEY, 1);
+
+            try (LockHandle held = payment.tryAcquire("7").orElseThrow()) {
+                assertThat(held.fencingToken().orElseThrow()).isGreaterThan(token);
             }
-            assertThat(tokens).isSorted().doesNotHaveDuplicates();
         }
     }
 

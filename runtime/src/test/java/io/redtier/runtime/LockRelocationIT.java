@@ -11,7 +11,6 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.testing.FormatOne;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.testredis.RedisServers;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
 
 /** Locks that are held while a document moves them to another location. */
 @Timeout(300)
@@ -129,7 +129,7 @@ class LockRelocationIT {
             await("it is held in both places for longer than the former lease")
                     .during(shorter.multipliedBy(3))
                     .atMost(20, TimeUnit.SECONDS)
-                    .until(() -> new FormatOne(redis).takeLock(FORMER, "older", 1) == 0);
+                    .until(() -> redis.exists(FORMER));
             assertThat(held.isHeld()).isTrue();
         }
     }
@@ -154,7 +154,11 @@ class LockRelocationIT {
                 await("who has not heard of it takes the lock a lease later")
                         .pollDelay(LEASE)
                         .atMost(30, TimeUnit.SECONDS)
-                        .until(() -> new FormatOne(redis).takeLock(FORMER, "older", LEASE.toMillis()) > 0);
+                        .until(() -> redis.set(
+                                        FORMER,
+                                        "other",
+                                        SetParams.setParams().nx().px(LEASE.toMillis()))
+                                != null);
             }
             long taken = System.nanoTime();
             gone.kill();

@@ -6,11 +6,9 @@ import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.testing.FirstFormatQueue;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.RoundTrips;
-import io.redtier.runtime.testing.SecondFormatQueue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +26,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.XReadGroupParams;
 
-/** Batches of jobs, jobs that are reserved ahead, and the messages that wake workers, also next to earlier versions. */
+/** Batches of jobs, jobs that are reserved ahead, and the messages that wake workers. */
 @Timeout(300)
 class QueueBatchesIT {
     private static final String BASE = "catalog:queue:{mail}";
@@ -153,70 +153,21 @@ class QueueBatchesIT {
     }
 
     @Test
-    void aWorkerOfVersion1TakesOverAJobBehindASlowOne() {
-        Queue<String> mail = reserveBehindASlowJob("last");
-        try (SecondFormatQueue old = new SecondFormatQueue(REDIS.server(), BASE, LONG.toMillis())) {
-            SecondFormatQueue.Claimed taken = old.claim(1).get(0);
-            assertThat(taken.id() + " " + taken.attempt()).isEqualTo("behind 1");
-
-            slowMayEnd.countDown();
-            soon().until(() -> mail.job("last").orElseThrow().state(), state -> state == JobInfo.State.Completed);
-
-            assertThat(old.complete(taken)).isTrue();
-        }
-        assertThat(ran).containsExactly("first 1", "short 1", "slow 1", "last 1");
-        assertThat(mail.stats()).isEqualTo(EMPTY);
-    }
-
-    @Test
-    void aReservedJobIsNotBegunAfterAWorkerOfTheFirstFormatHasTakenIt() {
-        Queue<String> mail = reserveBehindASlowJob("last");
-        try (FirstFormatQueue old = new FirstFormatQueue(REDIS.server(), BASE);
-                Jedis redis = REDIS.server().connect()) {
-            // As if the reservation had lasted for that worker's visibility timeout.
-            redis.eval(
-                    "local entry = redis.call('XPENDING', KEYS[1], 'workers')[3]\n"
-                            + "redis.call('XCLAIM', KEYS[1], 'workers', 'claims', 0, entry, 'IDLE', 60000)",
-                    1,
-                    BASE + ":ready");
-            FirstFormatQueue.Claimed taken = old.claim(1).get(0);
-            assertThat(taken.id()).isEqualTo("behind");
-
-            slowMayEnd.countDown();
-            soon().until(() -> mail.job("last").orElseThrow().state(), state -> state == JobInfo.State.Completed);
-
-            assertThat(old.complete(taken)).isTrue();
-        }
-        assertThat(ran).containsExactly("first 1", "short 1", "slow 1", "last 1");
-    }
-
-    @Test
-    void eachJobRunsOnceNextToWorkersOfVersion1() {
+    void eachJobRunsOnceWithWorkersOfSeveralInstances() {
         int jobs = 3000;
         Map<String, List<Long>> attempts = new ConcurrentHashMap<>();
-        List<String> byOld = new ArrayList<>();
         Queue<String> mail = instance(8);
         for (Queue<String> workers : List.of(mail, instance(3))) {
             workers.work(job -> attempts.computeIfAbsent(job.id(), id -> new CopyOnWriteArrayList<>())
                     .add((long) job.attempt()));
         }
-        try (SecondFormatQueue old = new SecondFormatQueue(REDIS.server(), BASE, LONG.toMillis())) {
-            for (int first = 0; first < jobs; first += 100) {
-                old.add("m" + first);
-                mail.addAll(IntStream.range(first + 1, first + 100)
-                        .mapToObj(i -> job("m" + i))
-                        .toList());
-                for (SecondFormatQueue.Claimed job : old.claim(4)) {
-                    attempts.computeIfAbsent(job.id(), id -> new CopyOnWriteArrayList<>())
-                            .add(job.attempt());
-                    byOld.add(job.id());
-                    assertThat(old.complete(job)).isTrue();
-                }
-            }
+        for (int first = 0; first < jobs; first += 100) {
+            mail.addAll(IntStream.range(first, first + 100)
+                    .mapToObj(i -> job("m" + i))
+                    .toList());
         }
         soon().until(mail::stats, EMPTY::equals);
 
-        assertThat(byOld).isNotEmpty();
         assertThat(attempts).hasSize(jobs);
         assertThat(attempts.values()).containsOnly(List.of(1L));
     }
@@ -224,13 +175,18 @@ class QueueBatchesIT {
     @Test
     void onlyAJobThatAnIdleWorkerCanHaveMissedCausesAMessage() {
         Queue<String> mail = instance(1);
-        try (SecondFormatQueue old = new SecondFormatQueue(REDIS.server(), BASE, LONG.toMillis())) {
-            assertThat(old.claim(5)).isEmpty();
+        try (Jedis redis = REDIS.server().connect()) {
+            redis.xgroupCreate(BASE + ":ready", "workers", new StreamEntryID(), true);
             assertThat(messages(() -> mail.add("wakes the idle worker"))).isEqualTo(1);
             assertThat(messages(() -> mail.add("is found by the same claim"))).isZero();
             assertThat(messages(() -> mail.add(job("later").after(LONG)))).isEqualTo(1);
 
-            assertThat(old.claim(5)).hasSize(2);
+            redis.xreadGroup(
+                    "workers",
+                    "claims",
+                    XReadGroupParams.xReadGroupParams(),
+                    Map.of(BASE + ":ready", StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
+            assertThat(mail.stats().running()).isEqualTo(2);
             assertThat(messages(() -> mail.add("wakes its other workers"))).isEqualTo(1);
         }
     }

@@ -13,7 +13,6 @@ import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.runtime.testing.RoundTrips;
-import io.redtier.runtime.testing.SecondFormatQueue;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,7 +70,7 @@ class QueueWakeUpsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"immediate", "delayed", "retried", "older producer", "one worker"})
+    @ValueSource(strings = {"immediate", "delayed", "retried", "one worker"})
     void aJobCostsFewerScriptsThanThereAreInstances(String kind) throws IOException {
         int attempts = kind.equals("retried") ? 2 : 1;
         Queue<String> mail = start(INSTANCES, kind.equals("one worker") ? 1 : 4, job -> {
@@ -83,16 +82,10 @@ class QueueWakeUpsIT {
         long before = System.nanoTime();
 
         List<String> calls = RoundTrips.during(REDIS.server(), "queue:{mail}:ready", () -> {
-            try (SecondFormatQueue old = new SecondFormatQueue(REDIS.server(), BASE, LONG.toMillis())) {
-                for (int i = 1; i <= JOBS; i++) {
-                    switch (kind) {
-                        case "older producer" -> old.add("m" + i);
-                        case "delayed" -> mail.add(NewJob.of("mail").after(Duration.ofMillis(20)));
-                        default -> mail.add("mail");
-                    }
-                    int added = i;
-                    soon(() -> started.get() == added);
-                }
+            for (int i = 1; i <= JOBS; i++) {
+                mail.add(NewJob.of("mail").after(Duration.ofMillis(kind.equals("delayed") ? 20 : 0)));
+                int added = i;
+                soon(() -> started.get() == added);
             }
         });
 

@@ -19,14 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
-/** Libraries of the first formats and this one count a limit together. */
+/** A limit continues the counters that version 0.1.0 wrote. */
 class LimitFormatsIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
 
     @ParameterizedTest
     @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
-    void olderLibrariesCountInTheSamePlace(Algorithm algorithm) throws IOException {
+    void aCounterOfFormat1IsContinued(Algorithm algorithm) throws IOException {
         PreparedLimit limit =
                 new PreparedLimit("shared", limit("shared", algorithm, new Rate(10, Duration.ofHours(1), null)));
         byte[] key = limit.key("bob").getBytes(StandardCharsets.UTF_8);
@@ -37,10 +37,11 @@ class LimitFormatsIT {
             FormatOne older = new FormatOne(redis);
             for (int i = 0; i < 5; i++) {
                 assertThat(allowed(older.askLimit(key, arguments))).isTrue();
+            }
+            for (int i = 0; i < 5; i++) {
                 assertThat(allowed((byte[]) redis.eval(present, List.of(key), arguments)))
                         .isTrue();
             }
-            assertThat(allowed(older.askLimit(key, arguments))).isFalse();
             assertThat(allowed((byte[]) redis.eval(present, List.of(key), arguments)))
                     .isFalse();
         }

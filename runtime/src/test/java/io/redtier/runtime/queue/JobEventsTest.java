@@ -2,7 +2,6 @@ package io.redtier.runtime.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.JobEvent;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -26,13 +25,9 @@ class JobEventsTest {
         assertThat(JobEvents.decode(RELEASED)).isEqualTo(event);
     }
 
-    /** The event of versions 0.1.0 to 0.3.0, which read it with a default ObjectMapper. */
-    record ReleasedEvent(JobEvent.Type type, String id, int attempt, int progress, String error) {}
-
     @Test
-    void aReleasedLibraryIgnoresTheResult() throws Exception {
-        assertThat(new ObjectMapper().readValue(text(WITH_RESULT), ReleasedEvent.class))
-                .isEqualTo(new ReleasedEvent(JobEvent.Type.Completed, "a\nb", 1, 0, null));
+    void theResultFollowsTheEventOnANewLine() {
+        assertThat(text(WITH_RESULT)).isEqualTo(RELEASED + "\n" + WITH_RESULT.result());
     }
 
     private static String text(JobEvent event) {

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 
-/**
- * What a process with the first version of the library does to a queue during a roll-out: the scripts are those that it
- * had. Visibility timeout 4 s, three attempts. Not thread-safe.
- */
+/** Writes a queue with the scripts of version 0.1.0. Visibility timeout 10 minutes, three attempts. Not thread-safe. */
 public final class FirstFormatQueue implements AutoCloseable {
-    private static final String VISIBILITY_MILLIS = "4000";
+    /** The error of every failed attempt. */
+    public static final String ERROR = "failed under 0.1.0";
+
+    private static final String VISIBILITY_MILLIS = "600000";
     private static final String MOST_ATTEMPTS = "3";
 
     private final Jedis redis;
@@ -60,7 +60,7 @@ public final class FirstFormatQueue implements AutoCloseable {
                 .equals(1L);
     }
 
-    /** As {@link #complete}; the job is due again after {@code delayMillis}. */
+    /** As {@link #complete}; the job is due again after {@code delayMillis}, or is a dead letter if that is -1. */
     public boolean fail(Claimed job, long delayMillis) {
         return redis.eval(
                         FormatOne.source("queue_fail"),
@@ -69,7 +69,7 @@ public final class FirstFormatQueue implements AutoCloseable {
                                 job.entry(),
                                 Long.toString(job.attempt()),
                                 job.id(),
-                                "of the first version",
+                                ERROR,
                                 Long.toString(delayMillis),
                                 base + ":events",
                                 "{}",

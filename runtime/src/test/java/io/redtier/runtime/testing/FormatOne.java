@@ -7,10 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 
-/**
- * What libraries of the first stored formats do in Redis, by their own scripts: they run beside newer ones while an
- * application is rolled out.
- */
+/** Writes locks and the counters of limits with the scripts of version 0.1.0. */
 public final class FormatOne {
     private final Jedis redis;
 
@@ -18,7 +15,7 @@ public final class FormatOne {
         this.redis = redis;
     }
 
-    /** Its fencing token; 0: another has the lock. */
+    /** Returns the fencing token, or 0 if the lock is held. */
     public long takeLock(String lock, String owner, long leaseMillis) {
         List<?> reply = (List<?>) redis.eval(
                 source("lock_acquire"),
@@ -27,21 +24,12 @@ public final class FormatOne {
         return (Long) reply.get(0) == 1 ? (Long) reply.get(1) : 0;
     }
 
-    public boolean renewLock(String lock, String owner, long leaseMillis) {
-        return Long.valueOf(1)
-                .equals(redis.eval(source("lock_renew"), List.of(lock), List.of(owner, Long.toString(leaseMillis))));
-    }
-
-    public boolean releaseLock(String lock, String owner, String channel) {
-        return Long.valueOf(1).equals(redis.eval(source("lock_release"), List.of(lock), List.of(owner, channel)));
-    }
-
-    /** The reply of its limits to one call. */
+    /** Counts one call, and returns the reply. */
     public byte[] askLimit(byte[] key, List<byte[]> arguments) {
         return (byte[]) redis.eval(source("limits").getBytes(StandardCharsets.UTF_8), List.of(key), arguments);
     }
 
-    /** One of their scripts, kept as it was. */
+    /** Returns an unchanged script of version 0.1.0. */
     static String source(String name) {
         try (InputStream in = FormatOne.class.getResourceAsStream("/redtier/format1/" + name + ".lua")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 
-/** What libraries before format 2 do to Redis: by their own scripts. */
+/** Runs the scripts of version 0.1.0, to write data in format 1. */
 public final class OldScripts {
     private final Jedis redis;
 

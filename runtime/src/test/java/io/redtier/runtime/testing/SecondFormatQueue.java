@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.UUID;
 import redis.clients.jedis.Jedis;
 
-/** A stand-in for a process of version 1.0.0, with that version's scripts. Three attempts. Not thread-safe. */
+/** Writes a queue with the scripts of version 1.0.0. Three attempts. Not thread-safe. */
 public final class SecondFormatQueue implements AutoCloseable {
     private static final String ADD = source("add");
     private static final String CLAIM = source("take", "claim");
     private static final String BEGIN = source("attempt", "begin");
-    private static final String COMPLETE = source("end", "complete");
 
     private final Jedis redis;
     private final String base;
@@ -28,9 +27,6 @@ public final class SecondFormatQueue implements AutoCloseable {
         this.visibilityMillis = Long.toString(visibilityMillis);
     }
 
-    /** A job whose attempt has begun. */
-    public record Claimed(String entry, String token, String id, long attempt) {}
-
     /** Adds a job whose payload is its ID in quotes. */
     public void add(String id) {
         redis.eval(
@@ -39,15 +35,15 @@ public final class SecondFormatQueue implements AutoCloseable {
                 List.of(base, UUID.randomUUID().toString(), '"' + id + '"', "0"));
     }
 
-    /** Reserves jobs, and begins them. */
-    public List<Claimed> claim(int most) {
+    /** Reserves jobs, begins them, and returns their IDs. */
+    public List<String> claim(int most) {
         String token = UUID.randomUUID().toString();
         List<?> reply = (List<?>) redis.eval(
                 CLAIM,
                 keys("ready", "delayed", "leases", "meta"),
                 List.of(token, Integer.toString(most), visibilityMillis, visibilityMillis, "", "1"));
         List<?> reserved = (List<?>) reply.get(1);
-        List<Claimed> jobs = new ArrayList<>();
+        List<String> jobs = new ArrayList<>();
         for (int i = 0; i < reserved.size(); i += 2) {
             String entry = (String) reserved.get(i);
             String id = (String) reserved.get(i + 1);
@@ -55,20 +51,11 @@ public final class SecondFormatQueue implements AutoCloseable {
                     BEGIN,
                     keys("ready", "leases", "meta", "job:" + id),
                     List.of(token, visibilityMillis, "3", "1048576", entry));
-            if (begun.get(0) instanceof List<?> attempt) {
-                jobs.add(new Claimed(entry, token, id, (Long) attempt.get(0)));
+            if (begun.get(0) instanceof List<?>) {
+                jobs.add(id);
             }
         }
         return jobs;
-    }
-
-    /** Returns whether the job was still the caller's. */
-    public boolean complete(Claimed job) {
-        return redis.eval(
-                        COMPLETE,
-                        keys("ready", "leases", "meta", "job:" + job.id()),
-                        List.of(job.entry(), job.token(), "3600000", "120000", base + ":events", "{}"))
-                .equals(1L);
     }
 
     private List<String> keys(String... suffixes) {

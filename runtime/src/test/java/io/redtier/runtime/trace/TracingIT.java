@@ -286,16 +286,10 @@ class TracingIT {
     }
 
     @Test
-    void olderWorkersIgnoreTheLinkAndJobsWithoutOneStartATrace() {
+    void jobsWithoutAValidLinkStartATrace() {
         Queue<String> mail = redtier.queue("mail", String.class);
         try (FirstFormatQueue old = new FirstFormatQueue(REDIS.server(), QUEUE);
                 Jedis redis = REDIS.server().connect()) {
-            try (Scope scope = request().makeCurrent()) {
-                mail.add(NewJob.of("payload").withId("linked"));
-            }
-            assertThat(redis.hget(QUEUE + ":job:linked", "trace")).hasSize(55);
-            assertThat(old.complete(old.claim(1).get(0))).isTrue();
-
             old.add("unlinked", 0);
             old.add("damaged", 0);
             redis.hset(QUEUE + ":job:damaged", "trace", "00-nonsense");

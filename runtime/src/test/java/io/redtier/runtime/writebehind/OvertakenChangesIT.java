@@ -11,8 +11,8 @@ import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.testing.FirstFormatPartition;
 import io.redtier.runtime.testing.Instances;
-import io.redtier.runtime.testing.OldScripts;
 import io.redtier.runtime.testing.OneRedis;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** A flusher before 1.2.0 that starts after a move writes newer changes, and ignores the previous location. */
+/** A flusher before 1.2.0 that started after a move has written newer changes, and ignored the previous location. */
 @Timeout(120)
 class OvertakenChangesIT {
     @RegisterExtension
@@ -49,7 +49,7 @@ class OvertakenChangesIT {
         assertThat(readAndFlush(moved)).containsExactly("read origin", "new");
         assertThat(readAndFlush(moved)).as("after a restart").containsExactly("read origin", "new");
         try (Jedis redis = REDIS.server().connect()) {
-            assertThat(redis.xlen(key("previous:", "changes"))).isOne();
+            assertThat(redis.xlen(base("previous:") + ":changes")).isOne();
         }
     }
 
@@ -79,16 +79,15 @@ class OvertakenChangesIT {
     }
 
     private static void runOlderFlusher() {
-        List<String> keys = List.of("owner", "fence", "changes", "unsettled").stream()
-                .map(suffix -> key("catalog:", suffix))
-                .toList();
         try (Jedis redis = REDIS.server().connect()) {
-            new OldScripts(redis).eval("behind_take", keys, "old", 1, 10, 0);
+            FirstFormatPartition old = new FirstFormatPartition(redis, base("catalog:"));
+            old.take(10);
+            old.stop();
         }
     }
 
-    private static String key(String prefix, String suffix) {
-        return KeySchema.writeBehindKey(prefix, "products", Partition.numberOf("7")) + ":" + suffix;
+    private static String base(String prefix) {
+        return KeySchema.writeBehindKey(prefix, "products", Partition.numberOf("7"));
     }
 
     private PolicyDocument movedAt(long millis) {

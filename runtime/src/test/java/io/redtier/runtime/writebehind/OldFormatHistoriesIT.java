@@ -7,16 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
-import io.redtier.runtime.testing.OldScripts;
+import io.redtier.runtime.testing.FirstFormatPartition;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,9 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/** This library and one of before format 2 at the same changes, as during a roll-out. */
+/** Random histories of a partition that version 0.1.0 has begun. */
 @Timeout(120)
-class MixedVersionsIT {
+class OldFormatHistoriesIT {
     private static final String BASE = "catalog:behind:{products/0}";
     private static final Duration LEASE = Duration.ofMinutes(1);
     private static final int MOST_FAILURES = 2;
@@ -37,7 +39,7 @@ class MixedVersionsIT {
     private RedisConnection connection;
     private Partition partition;
     private Jedis redis;
-    private Old old;
+    private FirstFormatPartition old;
 
     @BeforeEach
     void connect() {
@@ -48,60 +50,13 @@ class MixedVersionsIT {
                 new SimpleMeterRegistry());
         partition = Partition.of(connection, "catalog:", "products", 0);
         redis = REDIS.server().connect();
-        old = new Old(new OldScripts(redis));
+        old = new FirstFormatPartition(redis, BASE);
     }
 
     @AfterEach
     void disconnect() {
         redis.close();
         connection.close();
-    }
-
-    /** The acts of the old library, with the keys that it gives its scripts. */
-    private record Old(OldScripts scripts) {
-        private static String key(String name) {
-            return BASE + ":" + name;
-        }
-
-        void append(String key, int value) {
-            scripts.eval("behind_append", List.of(key("changes"), key("pending"), key("unsettled")), key, value, 1000);
-        }
-
-        @SuppressWarnings("unchecked")
-        List<List<Object>> take(int most) {
-            List<Object> reply = (List<Object>) scripts.eval(
-                    "behind_take",
-                    List.of(key("owner"), key("fence"), key("changes"), key("unsettled")),
-                    "old",
-                    LEASE.toMillis(),
-                    most,
-                    0);
-            return (List<List<Object>>) (List<?>) reply.subList(1, reply.size());
-        }
-
-        void done(String key, List<String> ids) {
-            List<Object> arguments = new ArrayList<>(List.of("old"));
-            ids.forEach(id -> arguments.addAll(List.of(id, key)));
-            scripts.eval(
-                    "behind_done",
-                    List.of(key("owner"), key("changes"), key("pending"), key("failures"), key("unsettled")),
-                    arguments.toArray());
-        }
-
-        void fail(String key, List<String> ids) {
-            List<Object> arguments = new ArrayList<>(List.of("old", key, "no", MOST_FAILURES, 1000));
-            arguments.addAll(ids);
-            scripts.eval(
-                    "behind_fail",
-                    List.of(
-                            key("owner"),
-                            key("changes"),
-                            key("pending"),
-                            key("failures"),
-                            key("unsettled"),
-                            key("dead")),
-                    arguments.toArray());
-        }
     }
 
     private static byte[] bytes(int value) {
@@ -112,31 +67,34 @@ class MixedVersionsIT {
         return Integer.parseInt(new String(value, StandardCharsets.UTF_8));
     }
 
-    /**
-     * Random acts of both: whatever is appended, written, refused and requeued by whom, no value of a key is ever written
-     * after a newer one, and the last one is written or a dead letter.
-     */
+    /** No value of a key is written after a newer one, and the last one is written or a dead letter. */
     @Test
-    void neitherWritesAnOlderValueOverANewerOneNorLosesTheLast() {
+    void noOlderValueIsWrittenOverANewerOneAndTheLastIsNotLost() {
         for (int seed = 0; seed < 60; seed++) {
             redis.flushAll();
             Random random = new Random(seed);
             Map<String, Integer> written = new HashMap<>();
             Map<String, Integer> appended = new HashMap<>();
             SkippedChanges passed = new SkippedChanges();
-            for (int act = 0; act < 40; act++) {
+            Set<String> rejected = new HashSet<>();
+            for (int act = 0; act < 20; act++) {
                 String key = "k" + random.nextInt(3);
-                switch (random.nextInt(6)) {
+                if (random.nextBoolean()) {
+                    appended.put(key, act);
+                    old.append(key, act);
+                } else {
+                    flushOld(random, written, rejected, seed);
+                }
+            }
+            old.stop();
+            for (int act = 20; act < 40; act++) {
+                String key = "k" + random.nextInt(3);
+                switch (random.nextInt(4)) {
                     case 0 -> {
-                        appended.put(key, act);
-                        old.append(key, act);
-                    }
-                    case 1 -> {
                         appended.put(key, act);
                         partition.append(key, bytes(act), 1000);
                     }
-                    case 2 -> flushOld(random, written, seed);
-                    case 3, 4 -> flush(random, passed, written, seed);
+                    case 1, 2 -> flush(random, passed, written, seed);
                     default -> {
                         List<Partition.Dead> dead = partition.letters(100);
                         if (!dead.isEmpty()) {
@@ -167,26 +125,25 @@ class MixedVersionsIT {
         }
     }
 
-    /** One turn of the old flusher, which writes the newest value of each key of its batch. */
-    private void flushOld(Random random, Map<String, Integer> written, int seed) {
+    /**
+     * Writes the newest value of each key of a batch, as version 0.1.0 did. A key with a dead letter stays rejected,
+     * because format 1 does not record that a later change was written.
+     */
+    private void flushOld(Random random, Map<String, Integer> written, Set<String> rejected, int seed) {
         Map<String, List<String>> ids = new HashMap<>();
         Map<String, Integer> newest = new HashMap<>();
-        for (List<Object> change : old.take(1 + random.nextInt(4))) {
-            String key = (String) change.get(1);
-            ids.computeIfAbsent(key, name -> new ArrayList<>()).add((String) change.get(0));
-            newest.put(key, Integer.parseInt((String) change.get(2)));
+        for (FirstFormatPartition.Change change : old.take(1 + random.nextInt(4))) {
+            ids.computeIfAbsent(change.key(), name -> new ArrayList<>()).add(change.id());
+            newest.put(change.key(), Integer.parseInt(change.value()));
         }
         newest.forEach((key, value) -> {
-            if (random.nextBoolean()) {
+            if (!rejected.contains(key) && random.nextBoolean()) {
                 write(key, value, written, seed);
                 old.done(key, ids.get(key));
-            } else {
-                old.fail(key, ids.get(key));
+            } else if (old.fail(key, ids.get(key), MOST_FAILURES)) {
+                rejected.add(key);
             }
         });
-        redis.del(BASE + ":owner");
-        // As a flusher of this library does while it waits for the partition.
-        partition.adoptDead();
     }
 
     private void flush(Random random, SkippedChanges passed, Map<String, Integer> written, int seed) {
