@@ -1,6 +1,6 @@
 -- Removes changes that were written, only if the flusher still has the partition.
 -- KEYS 1 owner of the partition, 2 stream of changes, 3 hash of each key's newest change, 4 hash of failures by key,
---   5 hash of each key's newest dead letter, 6 a hash that libraries before format 2 fill
+--   5 hash of each key's newest dead letter
 -- ARGV 1 flusher, then for each change: id, key
 -- Reply 1 removed | 0 another flusher has it or nobody, nothing removed
 -- Safe to repeat.
@@ -15,7 +15,6 @@ for i = 2, #ARGV, 2 do
   redis.call('HDEL', KEYS[5], key)
   if redis.call('HGET', KEYS[3], key) == id then
     redis.call('HDEL', KEYS[3], key)
-    redis.call('HDEL', KEYS[6], key)
   end
 end
 return 1

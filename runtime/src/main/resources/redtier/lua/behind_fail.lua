@@ -1,6 +1,6 @@
 -- Counts a failure of the change of one key; after the last attempt it is a dead letter.
 -- KEYS 1 owner of the partition, 2 stream of changes, 3 hash of each key's newest change, 4 hash of failures by key,
---   5 hash of each key's newest dead letter, 6 a hash that libraries before format 2 fill, 7 stream of dead letters
+--   5 hash of each key's newest dead letter, 6 stream of dead letters
 -- ARGV 1 flusher, 2 key, 3 error, 4 most failures, 5 most dead letters, of which the oldest go, 6.. ids of the changes,
 --   the newest last
 -- Reply 1 it is a dead letter | 0 it is tried again | 2 a newer one waits, which is written instead | -1 another flusher
@@ -21,9 +21,9 @@ if not superseded then
   end
   local change = redis.call('XRANGE', KEYS[2], id, id)[1]
   if change then
-    while redis.call('XLEN', KEYS[7]) >= tonumber(ARGV[5]) do
-      local oldest = redis.call('XRANGE', KEYS[7], '-', '+', 'COUNT', 1)[1]
-      redis.call('XDEL', KEYS[7], oldest[1])
+    while redis.call('XLEN', KEYS[6]) >= tonumber(ARGV[5]) do
+      local oldest = redis.call('XRANGE', KEYS[6], '-', '+', 'COUNT', 1)[1]
+      redis.call('XDEL', KEYS[6], oldest[1])
       if redis.call('HGET', KEYS[5], oldest[2][2]) == oldest[1] then
         redis.call('HDEL', KEYS[5], oldest[2][2])
         if redis.call('HGET', KEYS[4], oldest[2][2]) == '0' then
@@ -31,14 +31,13 @@ if not superseded then
         end
       end
     end
-    redis.call('HSET', KEYS[5], key, redis.call('XADD', KEYS[7], '*', 'key', key, 'value', change[2][4], 'error', ARGV[3],
+    redis.call('HSET', KEYS[5], key, redis.call('XADD', KEYS[6], '*', 'key', key, 'value', change[2][4], 'error', ARGV[3],
       'attempts', failures, 'format', 2))
-    -- No failures yet of whatever comes next. Every library removes this where it writes a change of the key, which tells
-    -- that the dead letter is outdated.
+    -- No failures yet of whatever comes next. Writing a change of the key removes this field, which marks
+    -- the dead letter as outdated.
     redis.call('HSET', KEYS[4], key, 0)
   end
   redis.call('HDEL', KEYS[3], key)
-  redis.call('HDEL', KEYS[6], key)
 end
 for i = 6, #ARGV do
   redis.call('XDEL', KEYS[2], ARGV[i])

@@ -8,19 +8,18 @@ local function queue_hold(ready, leases, jobs, count, ends)
     scored[2 * i - 1] = ends
     scored[2 * i] = jobs[i][2] .. ' ' .. jobs[i][3]
   end
-  -- A worker that takes a job over removes the job's lease, unless that worker is of the first format.
+  -- A worker that takes a job over removes the job's lease.
   local all_leased = redis.call('ZADD', leases, 'XX', 'CH', unpack(scored)) == count
-  local mixed = queue_group(ready, 'XPENDING', ready, 'workers', '-', '+', '1', 'workers')[1]
   for i = 1, count do
-    if (all_leased or redis.call('ZSCORE', leases, scored[2 * i])) and (not mixed or queue_is_claimed(ready, jobs[i][2])) then
+    if all_leased or redis.call('ZSCORE', leases, scored[2 * i]) then
       entries[#entries + 1] = jobs[i][2]
       indexes[jobs[i][2]] = i
     end
   end
   if entries[1] then
-    -- Omits canceled jobs, and resets the idle times, by which workers of the first format detect a timeout.
+    -- Omits canceled jobs, and resets the idle times, by which queue_take detects a timeout if the leases are lost.
     entries[#entries + 1] = 'JUSTID'
-    for _, entry in ipairs(redis.call('XCLAIM', ready, 'workers', 'claims', '0', unpack(entries))) do
+    for _, entry in ipairs(queue_group(ready, 'XCLAIM', ready, 'workers', 'claims', '0', unpack(entries))) do
       held[indexes[entry]] = true
     end
   end

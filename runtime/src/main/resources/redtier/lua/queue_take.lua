@@ -30,7 +30,7 @@ local function queue_take(ready, leases, now, needed, ahead, scan, silence)
     if not id then
       redis.call('XACK', ready, 'workers', name)
     elseif not seen[name] then
-      -- An entry has two leases if a worker of the first format had it in between.
+      -- An entry can have two leases if version 0.1.0 claimed it in between.
       seen[name] = true
       taken[#taken + 1] = name
       taken[#taken + 1] = id
@@ -43,9 +43,7 @@ local function queue_take(ready, leases, now, needed, ahead, scan, silence)
     for _, lease in ipairs(expired) do
       redis.call('ZREM', leases, lease)
       local name = string.match(lease, '^(.*) ')
-      if queue_is_claimed(ready, name) then
-        take(redis.call('XCLAIM', ready, 'workers', 'claims', '0', name)[1], name)
-      end
+      take(queue_group(ready, 'XCLAIM', ready, 'workers', 'claims', '0', name)[1], name)
     end
     return #expired == most
   end
@@ -55,7 +53,7 @@ local function queue_take(ready, leases, now, needed, ahead, scan, silence)
     more = take_expired(now - scan, wanted)
   end
   if scan and missing(wanted) > 0 then
-    -- Where there are no leases at all, whatever is pending is nobody's but by its silence.
+    -- Claims that version 0.1.0 wrote have no lease, and time out by their idle time. So do all claims if the leases are lost.
     local most = missing(wanted)
     local others = {'XPENDING', ready, 'workers', 'IDLE', silence, '-', '+', most}
     if redis.call('EXISTS', leases) == 1 then

@@ -153,6 +153,18 @@ class QueueBatchesIT {
     }
 
     @Test
+    void aWorkerWithAReservedJobContinuesAfterTheStreamWasLost() {
+        Queue<String> mail = reserveBehindASlowJob();
+        try (Jedis redis = REDIS.server().connect()) {
+            redis.del(BASE + ":ready");
+        }
+        mail.add(job("next"));
+
+        finishTheSlowJob(mail);
+        assertThat(ran).containsExactly("first 1", "short 1", "slow 1", "next 1");
+    }
+
+    @Test
     void eachJobRunsOnceWithWorkersOfSeveralInstances() {
         int jobs = 3000;
         Map<String, List<Long>> attempts = new ConcurrentHashMap<>();

@@ -194,7 +194,7 @@ record Partition(RedisConnection redis, String base) {
     }
 
     private boolean remove(List<byte[]> arguments) {
-        List<String> keys = List.of(owner(), changes(), pending(), failures(), newestDead(), unsettled());
+        List<String> keys = List.of(owner(), changes(), pending(), failures(), newestDead());
         return isOne(redis.evalWithin(new ScriptCall(DONE, keys, arguments, null), ConnectionSettings.SWITCHOVER));
     }
 
@@ -205,12 +205,12 @@ record Partition(RedisConnection redis, String base) {
         change.ids().forEach(id -> arguments.add(bytes(id)));
         return isOne(redis.eval(
                 FAIL,
-                List.of(owner(), changes(), pending(), failures(), newestDead(), unsettled(), dead()),
+                List.of(owner(), changes(), pending(), failures(), newestDead(), dead()),
                 arguments,
                 Repeat.UNSAFE));
     }
 
-    /** Indexes the dead letters by key, also those of older libraries. */
+    /** Migrates what version 0.1.0 wrote: indexes its dead letters by key, and deletes {@link #unsettled}. */
     void adoptDead() {
         adoptDead(Repeat.SAFE);
     }
@@ -219,7 +219,10 @@ record Partition(RedisConnection redis, String base) {
         boolean more = true;
         while (more) {
             more = isOne(redis.eval(
-                    ADOPT, List.of(dead(), newestDead(), failures(), pending()), List.of(bytes(LONGEST_READ)), repeat));
+                    ADOPT,
+                    List.of(dead(), newestDead(), failures(), pending(), unsettled()),
+                    List.of(bytes(LONGEST_READ)),
+                    repeat));
         }
     }
 
@@ -311,7 +314,7 @@ record Partition(RedisConnection redis, String base) {
         return base + ":newest-dead";
     }
 
-    /** Filled by libraries before format 2, and emptied by all. */
+    /** A hash that only version 0.1.0 wrote. */
     private String unsettled() {
         return base + ":unsettled";
     }

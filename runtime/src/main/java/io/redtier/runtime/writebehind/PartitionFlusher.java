@@ -27,7 +27,6 @@ final class PartitionFlusher<T> implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFlusher.class);
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final Duration LONGEST_WRITE = Duration.ofMinutes(1);
-    private static final Duration ADOPT_INTERVAL = Duration.ofSeconds(5);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
     /** Longer than {@link #LONGEST_PAUSE}, so that every other flusher tries to acquire the partition meanwhile. */
     private static final Duration OFFER_DURATION = Duration.ofSeconds(2);
@@ -47,7 +46,6 @@ final class PartitionFlusher<T> implements Runnable {
 
     private boolean troubled;
     private boolean warnedOfOvertaken;
-    private long adoptedAt = System.nanoTime();
     private long offeredAt = System.nanoTime() - MAX_OFFER_INTERVAL.toNanos();
 
     /**
@@ -163,13 +161,9 @@ final class PartitionFlusher<T> implements Runnable {
                 failures.position(before),
                 failures.skipped(),
                 failures.token());
-        if (taken.token() != failures.token() || taken.token() == 0 && before - adoptedAt >= ADOPT_INTERVAL.toNanos()) {
-            // Also while an older library has the partition, which can't tell later which of its dead letters are
-            // outdated. Before anything is written, which makes some outdated: where this fails, the partition counts
-            // as
-            // taken anew the next time, too.
+        if (taken.token() != 0 && taken.token() != failures.token()) {
+            // Must precede the first write, which can make dead letters outdated. A failure repeats the takeover.
             partition.adoptDead();
-            adoptedAt = before;
         }
         failures.took(taken);
         if (taken.entries().isEmpty()) {
