@@ -7,7 +7,7 @@
 -- "r" is "d" for the reload of a stale value, which is not refused unless the value has grown.
 -- "p" is "d" for an explicit put, which the reserve does not refuse unless the value has grown.
 -- A marker, which invalidates other values, always replaces another marker. Requests choose the keys of markers, so new keys are
--- bounded: "o" and the reserve skips them beyond half of the reserve, and "m" is an error beyond 105% of maxmemory.
+-- bounded: "o" and the reserve skips them beyond half of the reserve.
 
 local function info_number(info, name)
   local _, last = string.find(info, '\n' .. name .. ':', 1, true)
@@ -65,11 +65,7 @@ local function cache_replaces_in_place()
 end
 
 local function may_exceed_maxmemory(rule)
-  if rule ~= 'm' and rule ~= 'o' then
-    return rule == 'r' and cache_replaces_in_place()
-  end
-  local used, most = cache_memory()
-  return redis.call('EXISTS', KEYS[1]) == 1 or (rule == 'm' and used < 1.05 * most)
+  return rule == 'o' and redis.call('EXISTS', KEYS[1]) == 1 or rule == 'r' and cache_replaces_in_place()
 end
 
 -- Writes the value. Returns whether it is stored, and the error that the caller must get, if there is one.
@@ -79,7 +75,7 @@ local function cache_write() -- luacheck: ignore 211
   if type(reply) == 'table' and reply.err then
     local full, rule = string.find(reply.err, 'OOM', 1, true), string.sub(ARGV[5], 1, 1)
     if not (full and may_exceed_maxmemory(rule)) then
-      return false, (not full or rule == 'e' or rule == 'm') and reply
+      return false, (not full or rule == 'e') and reply
     end
   elseif not ARGV[7] then
     return true

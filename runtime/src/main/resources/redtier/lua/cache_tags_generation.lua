@@ -1,5 +1,6 @@
--- Invalidates a whole cache for readers that do not know tags, such as libraries before 0.3.0. It writes a new generation
--- with a leading zero. Readers that know tags recognize the zero, and take the generation from the copy instead.
+-- Invalidates the values that were stored without tags. An instance would otherwise serve them until it loads the policy that
+-- enables tags, and again after tags are disabled. The script writes a new generation with a leading zero. Readers whose
+-- policy has tags recognize the zero, and take the generation from the copy instead.
 -- KEYS 1 generation of the cache, 2 its copy
 -- ARGV 1 ttl in ms, longer than that of any value, 2 channel or "" to tell nobody, 3 start of the message
 -- Reply 1

@@ -2,8 +2,8 @@
 -- Source: SET NX PX of https://redis.io/docs/latest/commands/set/#patterns; fencing tokens after M. Kleppmann, "How to
 -- do distributed locking" (2016). A token is the server's time in microseconds, or 16 more than the highest one of the
 -- slot where the clock is behind that. 15 are left out, for threads of the owner's process to which it passes the lock on.
--- KEYS 1 lock; only with fencing: 2 highest token of the slot, 3 the lock's own counter: libraries of format 1 know
---      no other, so it is kept where they have left it, and while the clock is behind
+-- KEYS 1 lock; only with fencing: 2 highest token of the slot, 3 the lock's own counter: the only one that
+--      version 0.1.0 wrote. It is updated while it exists, and while the clock is behind
 -- ARGV 1 owner: "2:" and 36 random characters, 2 lease in ms, 3 ttl of the highest token in ms, 4 a token that is surpassed,
 --      5... owners of the caller whose replies were lost: what they have is the caller's
 -- The lock holds the owner, with fencing ":" and its token.

@@ -4,7 +4,7 @@
 -- ARGV[1] the lifetime in ms to issue the tickets, 0 to redeem them, or -1 to redeem them whatever their subject
 -- ARGV then two per limit: the subject, and the receipt to issue, which may be empty
 -- Reply one string per limit: "1" issued, or "1" and the receipt if redeemed | "2" for another subject | "0" no ticket
--- A receipt is returned only with its ticket: version 0.3.0 deletes the ticket alone, and may have served the request.
+-- A receipt is returned only with its ticket: without the ticket, the request may have been served.
 local mode, results = ARGV[1], {}
 for i = 1, #KEYS, 2 do
   local result = '1'

@@ -12,6 +12,7 @@ import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.invalidation.VersionMarker;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -57,7 +58,17 @@ class CacheReserveIT {
 
     record Product(String name) {}
 
-    record Version(int number) implements CacheSteps.Marker {}
+    record Version(int number) implements VersionMarker<Version> {
+        @Override
+        public Version renewed() {
+            return new Version(number + 1);
+        }
+
+        @Override
+        public Role role() {
+            return Role.OPTIONAL;
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"Json", "Hash"})
@@ -155,15 +166,12 @@ class CacheReserveIT {
     }
 
     @Test
-    void markersUseTheReserveAndABoundedAmountBeyondMaxmemory() {
-        reachReserve(redis);
+    void aFullRedisReplacesAMarkerButAddsNone() {
         try (Redtier redtier = Instances.withProducts(REDIS.server(), HOUR)) {
             CacheSteps<Version> steps = redtier.cacheSteps("products", Version.class);
             assertThat(steps.put("a", new Version(1), Duration.ofHours(1))).isTrue();
-            limit(redis, used(redis) * 98 / 100);
-            assertThat(steps.put("b", new Version(1), Duration.ofHours(1))).isTrue();
             limit(redis, used(redis) * 90 / 100);
-            assertThat(steps.put("c", new Version(1), Duration.ofHours(1))).isFalse();
+            assertThat(steps.put("b", new Version(1), Duration.ofHours(1))).isFalse();
             assertThat(steps.put("a", new Version(2), Duration.ofHours(1))).isTrue();
             assertThat(steps.find("a").value()).isEqualTo(new Version(2));
         }

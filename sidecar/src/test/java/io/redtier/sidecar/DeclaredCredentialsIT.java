@@ -37,7 +37,7 @@ class DeclaredCredentialsIT {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private static CachingWorld world;
-    private static Redtier olderSidecar;
+    private static Redtier library;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
@@ -71,7 +71,7 @@ class DeclaredCredentialsIT {
                                                 false)),
                         "listed", cache("/listed/**")),
                 TokenPolicies.document("redis:1", limits).limits());
-        olderSidecar = Redtier.builder()
+        library = Redtier.builder()
                 .document(world.document())
                 .objectMapper(new CBORMapper())
                 .commandTimeout(Duration.ofSeconds(10))
@@ -80,7 +80,7 @@ class DeclaredCredentialsIT {
 
     @AfterAll
     static void stop() {
-        olderSidecar.close();
+        library.close();
         world.close();
     }
 
@@ -153,10 +153,10 @@ class DeclaredCredentialsIT {
         assertThat(world.get("/listed/me", "X-Branch", "bob").body()).isEqualTo("for bob");
     }
 
-    /** Uses the keys of version 0.3.0. */
+    /** Uses the keys that version 0.3.0 wrote. */
     @Test
-    void entriesOfOlderSidecarsAreNotServedButPathVersionsAreShared() throws Exception {
-        CacheSteps<ResponseCacheEntry> older = olderSidecar.cacheSteps("pages", ResponseCacheEntry.class);
+    void responsesUnderKeysWithoutARuleAreNotServedButPathVersionsAreShared() throws Exception {
+        CacheSteps<ResponseCacheEntry> older = library.cacheSteps("pages", ResponseCacheEntry.class);
         CachedResponse ofAnn = new CachedResponse(
                 200,
                 List.of(),

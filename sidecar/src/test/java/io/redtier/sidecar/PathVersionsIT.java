@@ -93,9 +93,9 @@ class PathVersionsIT {
     }
 
     @Test
-    void aResponseOfAnOlderSidecarIsAMissAndMakesWritesUseTheReserve() throws Exception {
+    void aResponseThatWasStoredWithoutAVersionIsAMiss() throws Exception {
         String old = world.hit(PAGE).body();
-        // Sidecars before 1.3.0 store an empty text as the version of a path that has none.
+        // Sidecars before 1.3.0 stored an empty string as the version of a path that had none.
         byte[] key = redis.keys("hello:pages:{R*}").iterator().next().getBytes(StandardCharsets.UTF_8);
         String stored = new String(redis.get(key), StandardCharsets.ISO_8859_1);
         redis.set(key, stored.replaceFirst("..initial-.{36}", "`").getBytes(StandardCharsets.ISO_8859_1));
@@ -105,8 +105,6 @@ class PathVersionsIT {
 
         assertThat(world.get(PAGE).body()).isNotEqualTo(old);
         assertThat(redis.exists(VERSION)).isFalse();
-        world.send("POST", "/p/1");
-        assertThat(redis.exists(VERSION)).isTrue();
     }
 
     private void useMostOfTheReserve() {

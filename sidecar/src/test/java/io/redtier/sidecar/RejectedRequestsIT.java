@@ -129,17 +129,16 @@ class RejectedRequestsIT {
         }
     }
 
-    /** Version 0.3.0 stores only the subject, and redeems a ticket by comparing and deleting it. */
     @Test
-    void ticketsWorkInBothDirectionsWithThePreviousVersion() {
+    void aTicketCountsWithoutAReceiptButAReceiptNeedsItsTicket() {
         String client = world.newClient();
         String current = ticket(client);
-        String previous = "1".repeat(32);
+        String withoutReceipt = "1".repeat(32);
         try (Jedis redis = world.jedis()) {
             for (String limit : LIMITS) {
                 assertThat(redis.getDel("rl:shop:both:" + limit + ":{" + current + "}:counted"))
                         .isEqualTo("*");
-                redis.set("rl:shop:both:" + limit + ":{" + previous + "}:counted", "*");
+                redis.set("rl:shop:both:" + limit + ":{" + withoutReceipt + "}:counted", "*");
             }
         }
 
@@ -147,7 +146,7 @@ class RejectedRequestsIT {
         assertThat(remaining(client))
                 .as("a receipt without its ticket refunds nothing")
                 .containsOnly(6L);
-        assertThat(library.limiter().check(request("/", previous).build()).limits())
+        assertThat(library.limiter().check(request("/", withoutReceipt).build()).limits())
                 .isEmpty();
     }
 }

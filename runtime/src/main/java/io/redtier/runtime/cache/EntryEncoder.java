@@ -83,7 +83,7 @@ final class EntryEncoder {
             cache.meters().notCached(Event.UNSTORABLE, e.getMessage());
             return null;
         }
-        long generation = marker ? cache.generations().currentWithoutTags() : version.generation();
+        long generation = version.generation();
         boolean early = !cache.codec().isAbsence(value) && EarlyRefresh.isWanted(cache.policy());
         boolean dated = cache.policy().staleIfError() != null;
         // A near cache must know when the value expires.

@@ -94,11 +94,6 @@ final class Generations {
         mayPurge = !policy.holdsOnlyCopy();
     }
 
-    /** Returns the last known generation of readers without tags. */
-    long currentWithoutTags() {
-        return Math.max(current(), withoutTags);
-    }
-
     /** Notes the generation of a message. */
     void announced(String generation) {
         if (!isOnlyWithoutTags(generation.charAt(0))) {
@@ -223,8 +218,7 @@ final class Generations {
             return;
         }
         observe(found);
-        // Redis has lost a generation: by eviction, in a failover, or because an older library has restored an older
-        // one.
+        // Redis has lost a generation: by eviction, or in a failover.
         boolean lost = found != known() && (found <= 0 || checked - raisedAt > 0);
         // A generation that is only for readers without tags must not reach the copy.
         if (lost || (due && (stored == null || stored[0] != '0'))) {

@@ -33,10 +33,6 @@ record StepWrite<T>(String key, T value, Duration kept) {
         }
         Renewal renewal = new Renewal(marker, () -> renewalCall(later.current(), marker));
         Change change = new Change(snapshot, Change.Kind.INVALIDATION, List.of(new Target.Version(key)), renewal);
-        if (marker.role() == VersionMarker.Role.REQUIRED) {
-            // A marker from before another instance's purge counts as missing.
-            snapshot.generations().expire();
-        }
         return store(snapshot, snapshot.latestVersion(), Kind.PUT, change);
     }
 

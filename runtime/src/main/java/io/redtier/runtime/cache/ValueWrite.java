@@ -86,7 +86,7 @@ final class ValueWrite {
     }
 
     private boolean invalidates() {
-        return role() == Role.OPTIONAL || role() == Role.REQUIRED;
+        return role() == Role.OPTIONAL;
     }
 
     private long size() {
@@ -127,7 +127,7 @@ final class ValueWrite {
     /** See {@code cache_room.lua}. */
     private String rule() {
         if (invalidates()) {
-            return role() == Role.REQUIRED ? "m" : "o" + cache.reservePercent();
+            return "o" + cache.reservePercent();
         }
         if (cache.policy().holdsOnlyCopy()) {
             return "e";

@@ -13,17 +13,12 @@ public interface VersionMarker<T> extends CacheSteps.Marker {
     enum Role {
         /** A load needs a version, and there is none. It invalidates nothing, so it is stored and evicted like a value. */
         INITIAL,
-        /** An invalidation for readers that take a missing version for a miss. It adds a key only while there is room. */
-        OPTIONAL,
-        /** An invalidation that must also reach readers that take a missing version for valid. */
-        REQUIRED
+        /** An invalidation. It adds a key only while there is room, because a missing version is a miss. */
+        OPTIONAL
     }
 
     /** Returns the role of a marker; null for any other value. */
     static Role roleOf(Object value) {
-        if (value instanceof VersionMarker<?> version) {
-            return version.role();
-        }
-        return value instanceof CacheSteps.Marker ? Role.REQUIRED : null;
+        return value instanceof VersionMarker<?> version ? version.role() : null;
     }
 }

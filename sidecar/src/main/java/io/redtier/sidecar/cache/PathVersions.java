@@ -13,14 +13,12 @@ import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * Versions paths, to invalidate all responses of a path whatever their query and headers: those requested under another
- * version are outdated, and so are all if Redis has lost the version. Sidecars before 1.3.0 take a missing version for valid.
+ * version are outdated, and so are all if Redis has lost the version.
  * Other instances see a new version within a second. Its methods may wait for Redis; thread-safe.
  */
 final class PathVersions {
@@ -34,9 +32,6 @@ final class PathVersions {
     private static final long REFRESH_AGE_NANOS = MAX_AGE_NANOS * 3 / 4;
     /** How long a version outlives its responses and a load. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
-
-    /** By cache, when a response without a version was last found. Only a sidecar before 1.3.0 stores such a response. */
-    private final Map<String, Long> olderSidecarSeenAt = new ConcurrentHashMap<>();
 
     private final LongSupplier nanoTime;
     private final Cache<Key, Known> cached;
@@ -97,13 +92,9 @@ final class PathVersions {
     /**
      * Returns the version under which a response is requested, and creates it if necessary; {@link #NONE} if there is no room.
      *
-     * @param found the response that is to be replaced, or null
      * @throws RedisUnavailableException if Redis is
      */
-    String forLoad(CacheRule cacheRule, String path, CachedResponse found) {
-        if (found != null && NONE.equals(found.pathVersion())) {
-            olderSidecarSeenAt.put(cacheRule.name(), nanoTime.getAsLong());
-        }
+    String forLoad(CacheRule cacheRule, String path) {
         String pending = pending(cacheRule, path);
         if (pending != null) {
             return pending;
@@ -223,10 +214,7 @@ final class PathVersions {
     void renew(CacheRule cacheRule, String path) {
         Key key = key(cacheRule, path);
         Duration ttl = cacheRule.policy().ttl();
-        Long seenAt = olderSidecarSeenAt.get(cacheRule.name());
-        boolean mixed = seenAt != null
-                && Duration.ofNanos(nanoTime.getAsLong() - seenAt).compareTo(lifetime(cacheRule, ttl)) < 0;
-        PathVersion version = PathVersion.random(mixed ? Role.REQUIRED : Role.OPTIONAL);
+        PathVersion version = PathVersion.random(Role.OPTIONAL);
         cacheRule.steps().put(key.inCache(), version, lifetime(cacheRule, ttl));
         cached.put(key, new Known(key, version.id(), nanoTime.getAsLong()));
     }

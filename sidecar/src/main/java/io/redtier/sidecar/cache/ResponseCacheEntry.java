@@ -38,13 +38,7 @@ public sealed interface ResponseCacheEntry extends Sized
         private static final String OPTIONAL_PREFIX = "optional-";
 
         static PathVersion random(Role role) {
-            String prefix =
-                    switch (role) {
-                        case INITIAL -> INITIAL_PREFIX;
-                        case OPTIONAL -> OPTIONAL_PREFIX;
-                        case REQUIRED -> "";
-                    };
-            return new PathVersion(prefix + UUID.randomUUID());
+            return new PathVersion((role == Role.INITIAL ? INITIAL_PREFIX : OPTIONAL_PREFIX) + UUID.randomUUID());
         }
 
         @Override
@@ -54,10 +48,7 @@ public sealed interface ResponseCacheEntry extends Sized
 
         @Override
         public Role role() {
-            if (id.startsWith(INITIAL_PREFIX)) {
-                return Role.INITIAL;
-            }
-            return id.startsWith(OPTIONAL_PREFIX) ? Role.OPTIONAL : Role.REQUIRED;
+            return id.startsWith(INITIAL_PREFIX) ? Role.INITIAL : Role.OPTIONAL;
         }
     }
 }

@@ -245,7 +245,7 @@ public final class ResponseStore {
     Claimed claim(CacheRequest cacheRequest, CacheMatch cacheMatch, boolean exclusive) {
         PolicySteps<ResponseCacheEntry> cache = cacheRequest.cacheRule().origin();
         // Before the app is asked, so that its response is outdated by whatever changes from now on.
-        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path(), cacheMatch.response());
+        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
         if (!exclusive) {
             return new Claimed(FillLease.of(cache.sharedLease(cacheMatch.key()), pathVersion), null);
         }
@@ -259,7 +259,7 @@ public final class ResponseStore {
 
     /** As {@link #claim}, to revalidate a response in the background; null if another request does. */
     FillLease claimRefresh(CacheRequest cacheRequest, CacheMatch cacheMatch) {
-        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path(), cacheMatch.response());
+        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
         return FillLease.of(cacheRequest.cacheRule().steps().claimAnew(cacheMatch.key(), true), pathVersion);
     }
 
