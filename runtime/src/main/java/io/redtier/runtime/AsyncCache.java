@@ -33,18 +33,6 @@ public interface AsyncCache<T> {
      */
     CompletionStage<Lookup<T>> get(String key, AsyncCacheLoader<? extends T> loader);
 
-    /**
-     * Handles a miss of {@link CacheSteps#find} for a caller that has no loader function. While another caller loads the
-     * key, waits for up to {@code maxWait} of the policy. The methods of the lease wait for Redis.
-     *
-     * @return the cached value, which is null for a cached absence; or the lease to load it; or neither, if the cache is
-     *     suspended or has no policy. After {@code maxWait}, and while Redis is unavailable, the lease stores nothing, and passes
-     *     the value to the other callers of this process. Fails as {@link #get} does
-     */
-    default CompletionStage<CacheSteps.Claim<T>> claim(String key) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support leases");
-    }
-
     /** Stores a value, as {@link Cache#put(String, Object)} does. */
     CompletionStage<Boolean> put(String key, T value);
 

@@ -1,7 +1,6 @@
 package io.redtier.runtime;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -47,10 +46,5 @@ public interface AsyncRateLimiter {
     /** As {@link RateLimiter#track}. */
     default Optional<AdmittedRequest> track(Decision decision) {
         return Optional.empty();
-    }
-
-    /** As {@link RateLimiter#costHeaders}. */
-    default Set<String> costHeaders() {
-        return Set.of();
     }
 }

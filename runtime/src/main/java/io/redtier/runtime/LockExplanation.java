@@ -1,7 +1,7 @@
 package io.redtier.runtime;
 
-import io.redtier.runtime.document.Durations;
 import io.redtier.runtime.document.LockEntry;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 
 /**

@@ -1,11 +1,7 @@
 package io.redtier.runtime;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Decides about requests by the limits of the policy document, looked up at each call. Thread-safe. One decision is one
@@ -20,44 +16,17 @@ import java.util.concurrent.CompletionStage;
  * was lost is not repeated, so the request may have been counted.
  */
 public interface RateLimiter {
-    /** The request header with a ticket of {@link #issueTickets}. Checks skip the limits that the ticket is valid for. */
-    String TICKET_HEADER = "Redtier-Counted";
-
     /** Checks a request against every limit whose {@code when} it matches. Without any it is allowed. */
     Decision check(RequestAttributes request);
 
     /**
      * Does the same as {@link #check(RequestAttributes)} if that needs neither Redis nor the verification of a token, so
-     * it may be called on an event loop. The decision needs no {@linkplain #issueTickets ticket} and has no delay.
+     * it may be called on an event loop. The decision has no delay.
      *
      * @return empty if nothing was counted, and the request still has to be checked
      */
     default Optional<Decision> checkInMemory(RequestAttributes request) {
-        return startCheck(request).decision();
-    }
-
-    /**
-     * Does the same as {@link #checkInMemory}, and keeps the limits that match an undecided request, so that {@link
-     * #finishChecks} need not match the request again.
-     */
-    default StartedCheck startCheck(RequestAttributes request) {
-        return () -> request;
-    }
-
-    /**
-     * Does the same as {@link #checkAll(List, Runnable)} for checks that were started. A check that already has a decision
-     * is not counted again. Each check must be finished at most once.
-     */
-    default List<Decision> finishChecks(List<StartedCheck> checks, Runnable meanwhile) {
-        return checkAll(checks.stream().map(StartedCheck::request).toList(), meanwhile);
-    }
-
-    /**
-     * Whether a request matches the {@code when} of any limit. If not, it is allowed, and {@link
-     * #check(RequestAttributes)} need not be called. Asks nobody, for callers that must not wait.
-     */
-    default boolean isLimited(RequestAttributes request) {
-        return true;
+        return Optional.empty();
     }
 
     /**
@@ -77,27 +46,6 @@ public interface RateLimiter {
      * @param meanwhile is run once, on this thread, and may use another connection to Redis. Must throw nothing
      */
     List<Decision> checkAll(List<RequestAttributes> requests, Runnable meanwhile);
-
-    /**
-     * Records in Redis that a gateway has counted these requests, for policies that also target workloads. Only the rate
-     * limit service needs this method.
-     *
-     * @return for each decision the value of {@link #TICKET_HEADER}, valid for one request within a minute, or an empty
-     *     string if no ticket is needed
-     */
-    default List<String> issueTickets(List<Decision> decisions) {
-        return Collections.nCopies(decisions.size(), "");
-    }
-
-    /**
-     * Refunds what a gateway has counted for a request that the caller rejects without a check. A check that rejects a
-     * request does this itself. Does not block, and has no effect without a valid {@link #TICKET_HEADER}.
-     *
-     * @return completes when Redis has the refund, or is unavailable
-     */
-    default CompletionStage<Void> refundTicket(RequestAttributes request) {
-        return CompletableFuture.completedFuture(null);
-    }
 
     /**
      * Checks one limit directly, whatever its {@code when} and {@code key} say.
@@ -173,10 +121,5 @@ public interface RateLimiter {
     /** Starts to follow an HTTP request. The result is empty if the decision needs no release, cost or status. */
     default Optional<AdmittedRequest> track(Decision decision) {
         return Optional.empty();
-    }
-
-    /** Returns the response headers and trailers that report costs, in lower case. Clients must not receive them. */
-    default Set<String> costHeaders() {
-        return Set.of();
     }
 }

@@ -3,27 +3,19 @@ package io.redtier.runtime;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.redtier.runtime.cache.NearCacheBudget;
-import io.redtier.runtime.cache.UnpackLimit;
 import io.redtier.runtime.client.HandleFactory;
-import io.redtier.runtime.client.WorkerRegistry;
+import io.redtier.runtime.client.InternalSettings;
+import io.redtier.runtime.client.Internals;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.declared.DeclaredPolicies;
-import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.lock.ScheduledRuns;
-import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.PolicyStore;
-import io.redtier.runtime.policy.ProbeTokens;
-import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.runtime.trace.AgentTracing;
 import io.redtier.runtime.trace.TracedHandles;
-import io.redtier.runtime.trace.Tracing;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +47,12 @@ public final class Redtier implements AutoCloseable {
     private final PolicyStore policies;
     private final ObjectCaches objectCaches;
     private final TracedHandles traced;
+    private final Internals internals;
 
     private Redtier(RedtierSettings settings) {
+        InternalSettings internal = settings.internal;
         this.json = settings.json;
-        this.traced = new TracedHandles(settings.tracing == null ? AgentTracing.detect() : settings.tracing);
+        this.traced = new TracedHandles(internal.tracing == null ? AgentTracing.detect() : internal.tracing);
         this.handles = new HandleFactory(
                 settings.connections(),
                 settings.instanceName,
@@ -68,13 +62,14 @@ public final class Redtier implements AutoCloseable {
                 settings.time,
                 settings.limitsInMemory,
                 new AppContext(settings.classLoader, settings.contextPropagation));
-        handles.limitNearCaches(settings.nearCacheBytes);
-        handles.limitUnpacking(settings.unpackLimit);
+        handles.limitNearCaches(internal.nearCacheBytes);
+        handles.limitUnpacking(internal.unpackLimit);
         handles.workers().shutdownTimeout(settings.workerShutdownTimeout);
         this.policies = handles.policies();
-        this.objectCaches = handles.objectCaches(settings.objectCaches, traced.tracing());
+        this.objectCaches = handles.objectCaches(internal.objectCaches, traced.tracing());
+        this.internals = new Internals(handles, json, traced, objectCaches);
         policies.reportUntrustedProxies(settings.untrustedProxies);
-        policies.reports().gatewayCalls(settings.gatewayCalls);
+        policies.reports().gatewayCalls(internal.gatewayCalls);
         settings.listeners.forEach(this::onPolicyChange);
         if (settings.document != null) {
             policies.offer("the application", settings.document);
@@ -122,22 +117,6 @@ public final class Redtier implements AutoCloseable {
         return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type.getType())));
     }
 
-    /** Returns a non-blocking cache for a call of the sidecar that has reserved memory for decompression. Not for applications. */
-    @ApiStatus.Internal
-    public <T> AsyncCache<T> asyncCache(String name, Class<T> type, UnpackLimit limit) {
-        return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type), limit));
-    }
-
-    /** Returns the individual steps of a cache read, for callers that load a value without holding a thread. */
-    public <T> CacheSteps<T> cacheSteps(String name, Class<T> type) {
-        return handles.steps(name, json.constructType(type));
-    }
-
-    /** Returns the {@linkplain #cacheSteps(String, Class) steps of a cache} for values of a generic type. */
-    public <T> CacheSteps<T> cacheSteps(String name, TypeReference<T> type) {
-        return handles.steps(name, json.constructType(type.getType()));
-    }
-
     /**
      * Invalidates tags in all caches of this workload's policies, see {@link Cache#invalidateTags(Collection)}.
      *
@@ -152,54 +131,6 @@ public final class Redtier implements AutoCloseable {
     public CompletionStage<Boolean> invalidateTagsAsync(Collection<String> tags) {
         objectCaches.clearFallbacks();
         return traced.stage(handles.invalidateTagsAsync(tags));
-    }
-
-    /** Returns the caches that the Spring Boot starter and the Quarkus extension are built on. Not for applications. */
-    @ApiStatus.Internal
-    public ObjectCaches objectCaches() {
-        return objectCaches;
-    }
-
-    /** Reports the use of a cache that no policy declares. For the sidecar, not for applications. */
-    @ApiStatus.Internal
-    public void reportUndeclaredCache(String name) {
-        policies.reports().undeclaredCache(name);
-    }
-
-    /** Returns the detector of untrusted proxies, for the sidecar and the request filters. Not for applications. */
-    @ApiStatus.Internal
-    public UntrustedProxies untrustedProxies() {
-        return policies.reports().detectedProxies();
-    }
-
-    /** Returns what runs each tick of a framework's scheduled methods in one instance. Not for applications. */
-    @ApiStatus.Internal
-    public ScheduledRuns scheduledRuns() {
-        return handles.scheduledRuns();
-    }
-
-    /** Returns the running workers and flushers, for the lifecycle of a framework. Not for applications. */
-    @ApiStatus.Internal
-    public WorkerRegistry workerRegistry() {
-        return handles.workers();
-    }
-
-    /** Returns what carries a caller's trace context to other threads. Not for applications. */
-    @ApiStatus.Internal
-    public TracedHandles traced() {
-        return traced;
-    }
-
-    /** Returns what runs the application's code on other threads. Not for applications. */
-    @ApiStatus.Internal
-    public AppContext appContext() {
-        return handles.app();
-    }
-
-    /** Returns the memory budget of the near caches. Not for applications. */
-    @ApiStatus.Internal
-    public NearCacheBudget nearCacheBudget() {
-        return handles.nearCacheBudget();
     }
 
     /**
@@ -254,16 +185,7 @@ public final class Redtier implements AutoCloseable {
 
     /** Returns the rate limiter, which applies all limits of the workload. */
     public RateLimiter limiter() {
-        return traced.limiter(handles.limiter());
-    }
-
-    /**
-     * Returns whether a token of {@code kubectl redtier gateway --verify} is valid, and uses the token up. Waits for Redis.
-     * Only the rate limit service needs this method.
-     */
-    @ApiStatus.Internal
-    public boolean redeemProbeToken(String token) {
-        return ProbeTokens.redeem(policies, token, Instant.now());
+        return internals.limiter();
     }
 
     /** Returns the non-blocking form of the {@linkplain #limiter rate limiter}. */
@@ -315,7 +237,7 @@ public final class Redtier implements AutoCloseable {
      * must return quickly.
      */
     public void onPolicyChange(Consumer<PolicyDocument> listener) {
-        policies.addListener(appContext().isolated(listener));
+        policies.addListener(handles.app().isolated(listener));
     }
 
     /** Returns the current health of this instance, without a call to Redis. */
@@ -329,6 +251,12 @@ public final class Redtier implements AutoCloseable {
      */
     public boolean isAwaitingIssuerKeys() {
         return handles.identities().isAwaitingKeys();
+    }
+
+    /** Returns the parts that the sidecar and the integrations with frameworks use. Not for applications. */
+    @ApiStatus.Internal
+    public Internals internals() {
+        return internals;
     }
 
     /**
@@ -370,33 +298,14 @@ public final class Redtier implements AutoCloseable {
 
         /**
          * Takes policies from properties such as {@code redtier.caches.products.ttl}, for use while no document is mounted.
+         * For the integrations with frameworks, not for applications.
          *
          * @param properties by their full names; unrelated ones are ignored
          * @throws IllegalArgumentException naming each wrong property
          */
+        @ApiStatus.Internal
         public Builder declaredPolicies(Map<String, String> properties) {
             settings.declared = DeclaredPolicies.of(properties).orElse(null);
-            return this;
-        }
-
-        /** Sets what the properties {@code redtier.cache.*} of Spring Boot and Quarkus say. Not for applications. */
-        @ApiStatus.Internal
-        public Builder objectCaches(ObjectCacheSettings given) {
-            settings.objectCaches = Objects.requireNonNull(given, "objectCaches");
-            return this;
-        }
-
-        /** Sets the memory that the sidecar's near caches share. Not for applications. */
-        @ApiStatus.Internal
-        public Builder nearCacheBytes(long bytes) {
-            settings.nearCacheBytes = bytes;
-            return this;
-        }
-
-        /** Limits decompression for the sidecar's reads that have reserved no memory. Not for applications. */
-        @ApiStatus.Internal
-        public Builder unpackLimit(UnpackLimit limit) {
-            settings.unpackLimit = limit;
             return this;
         }
 
@@ -425,13 +334,7 @@ public final class Redtier implements AutoCloseable {
 
         /** Sets where spans are reported. By default, the library uses the OpenTelemetry agent if the JVM has one. */
         public Builder tracing(RedtierTracing tracing) {
-            return tracer(Objects.requireNonNull(tracing, "tracing").tracing);
-        }
-
-        /** Sets the tracing of Spring Boot or Quarkus. Not for applications. */
-        @ApiStatus.Internal
-        public Builder tracer(Tracing tracing) {
-            settings.tracing = Objects.requireNonNull(tracing, "tracing");
+            settings.internal.tracing = Objects.requireNonNull(tracing, "tracing").tracing;
             return this;
         }
 
@@ -581,13 +484,10 @@ public final class Redtier implements AutoCloseable {
             return this;
         }
 
-        /**
-         * Sets the source of the gateway calls that a rate limit service reports to the operator. Apps do not need this.
-         *
-         * @param calls is called every few seconds; must not block
-         */
-        public Builder gatewayCalls(Supplier<GatewayCalls> calls) {
-            settings.gatewayCalls = Objects.requireNonNull(calls, "gatewayCalls");
+        /** Changes the settings of the sidecar and of the integrations with frameworks. Not for applications. */
+        @ApiStatus.Internal
+        public Builder internal(Consumer<InternalSettings> change) {
+            change.accept(settings.internal);
             return this;
         }
 

@@ -4,15 +4,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.client.InternalSettings;
 import io.redtier.runtime.declared.DeclaredPolicies;
-import io.redtier.runtime.document.GatewayCalls;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.json.PayloadFormat;
-import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.queue.StreamWorkers;
 import io.redtier.runtime.redis.ConnectionSettings;
-import io.redtier.runtime.trace.Tracing;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -31,14 +28,12 @@ final class RedtierSettings {
     PolicyDocument document;
     /** Null: the application declares none. */
     DeclaredPolicies declared;
-    /** Null selects the OpenTelemetry agent, if there is one. */
-    Tracing tracing;
     /** Null selects the context class loader of the thread that builds the instance. */
     ClassLoader classLoader;
     /** Null propagates nothing. */
     ContextPropagation contextPropagation;
 
-    ObjectCacheSettings objectCaches = ObjectCacheSettings.DEFAULT;
+    final InternalSettings internal = new InternalSettings();
 
     MeterRegistry meters = new CompositeMeterRegistry();
     ObjectMapper json = JsonMapper.builder().findAndAddModules().build();
@@ -47,9 +42,6 @@ final class RedtierSettings {
     boolean writeWithApplicationMapper;
     Duration commandTimeout = Duration.ofMillis(500);
     int maxConnections = 16;
-    long nearCacheBytes = Long.MAX_VALUE;
-    /** Null stands for no limit. */
-    UnpackLimit unpackLimit;
     /** Null selects the default, see {@link ConnectionSettings#retryFor}. */
     Duration retryFor;
 
@@ -62,7 +54,6 @@ final class RedtierSettings {
             System.getProperty("redtier.allowLossyPayloads", System.getenv("REDTIER_ALLOW_LOSSY_PAYLOADS")));
     final List<Consumer<PolicyDocument>> listeners = new ArrayList<>();
     Supplier<List<String>> untrustedProxies = List::of;
-    Supplier<GatewayCalls> gatewayCalls = () -> null;
 
     ConnectionSettings connections() {
         Map<String, String> credentials = declared == null ? Map.of() : declared.credentials();

@@ -93,7 +93,18 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
+                    "..runtime.document..", "java..", "com.fasterxml.jackson..", "org.jetbrains.annotations");
+
+    @ArchTest
+    static final ArchRule THE_CONTRACT_NEEDS_ONLY_THE_DOCUMENT = noClasses()
+            .that()
+            .resideInAPackage("..runtime.contract")
+            .should()
+            .dependOnClassesThat()
+            .resideOutsideOfPackages(
+                    "..runtime.contract",
                     "..runtime.document..",
+                    "..runtime.protocol",
                     "java..",
                     "javax.crypto..",
                     "com.fasterxml.jackson..",

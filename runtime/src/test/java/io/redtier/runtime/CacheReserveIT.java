@@ -9,10 +9,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.invalidation.VersionMarker;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -168,7 +169,7 @@ class CacheReserveIT {
     @Test
     void aFullRedisReplacesAMarkerButAddsNone() {
         try (Redtier redtier = Instances.withProducts(REDIS.server(), HOUR)) {
-            CacheSteps<Version> steps = redtier.cacheSteps("products", Version.class);
+            CacheSteps<Version> steps = redtier.internals().cacheSteps("products", Version.class);
             assertThat(steps.put("a", new Version(1), Duration.ofHours(1))).isTrue();
             limit(redis, used(redis) * 90 / 100);
             assertThat(steps.put("b", new Version(1), Duration.ofHours(1))).isFalse();

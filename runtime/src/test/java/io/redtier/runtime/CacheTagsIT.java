@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.RoundTrips;
 import io.redtier.runtime.testing.TaggedCaches;
@@ -88,7 +89,7 @@ class CacheTagsIT {
             assertThat(plain.getField("field", "name", String.class, key -> DESK)
                             .value())
                     .isEqualTo("desk");
-            assertThat(redtier.cacheSteps("products", Item.class).find("writer"))
+            assertThat(redtier.internals().cacheSteps("products", Item.class).find("writer"))
                     .isNull();
             assertThat(List.of("kept", "untagged", "get", "put", "putAll"))
                     .allMatch(key -> plain.get(key, same -> null).isHit());
@@ -141,7 +142,7 @@ class CacheTagsIT {
                 eventually().until(() -> near.get(key, same -> "old").source(), source -> source == Source.NEAR_HIT);
             }
             one.invalidateTags(List.of("a"));
-            CacheSteps<String> steps = other.cacheSteps("products", String.class);
+            CacheSteps<String> steps = other.internals().cacheSteps("products", String.class);
             eventually().until(() -> steps.find("a") == null);
             assertThat(near.get("b", key -> "new").source()).isEqualTo(Source.NEAR_HIT);
             server.kill();

@@ -6,11 +6,12 @@ import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
@@ -114,7 +115,7 @@ class ClusterModeIT extends OnRedisCluster {
     void valuesAreFoundTogetherWhereverTheyLie() {
         try (Redtier redtier = redtier(Map.of())) {
             Cache<String> cache = redtier.cache("products", String.class);
-            CacheSteps<String> steps = redtier.cacheSteps("products", String.class);
+            CacheSteps<String> steps = redtier.internals().cacheSteps("products", String.class);
             List<String> keys = IntStream.range(0, 40).mapToObj(i -> "key-" + i).toList();
             keys.subList(0, 30).forEach(key -> cache.get(key, name -> "value of " + name));
             cache.put("key-5", "x".repeat(200));

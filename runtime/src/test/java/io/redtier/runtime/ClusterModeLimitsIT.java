@@ -8,6 +8,7 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
@@ -227,12 +228,12 @@ class ClusterModeLimitsIT extends OnRedisCluster {
                         .build()) {
             Instances.awaitConnected(service);
             List<Decision> decisions = service.limiter().checkAll(Collections.nCopies(12, request("ann", "192.0.2.1")));
-            List<RequestAttributes> forwarded = service.limiter().issueTickets(decisions).stream()
+            List<RequestAttributes> forwarded = service.internals().limiter().issueTickets(decisions).stream()
                     .map(ticket -> RequestAttributes.builder()
                             .method("GET")
                             .path("/api/v1/products")
                             .header("X-User-Id", "ann")
-                            .header(RateLimiter.TICKET_HEADER, ticket)
+                            .header(ProxyRateLimiter.TICKET_HEADER, ticket)
                             .build())
                     .toList();
 

@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
@@ -43,7 +44,7 @@ class CountedRequestsIT {
     @Test
     void aPathIsExcludedOnlyIfEveryReadingAgrees() {
         try (Redtier redtier = redtier("{'all': {" + FIVE + ", 'when': {'notPaths': ['/Static/**', '/**/*.css']}}}")) {
-            RateLimiter limiter = redtier.limiter();
+            ProxyRateLimiter limiter = redtier.internals().limiter();
             assertThat(List.of("/Static/a", "/Static/a%20b", "/Static/a%2Fb", "/Static/a/../b;v=1", "/a/b.css"))
                     .allMatch(path -> !limiter.isLimited(get(path))
                             && limiter.check(get(path)).limits().isEmpty());
@@ -70,19 +71,21 @@ class CountedRequestsIT {
         try (Redtier redtier =
                 redtier("{'all': {" + FIVE + ", 'when': {'notPaths': ['/', '/health', '/docs/', '/static/**']}}}")) {
             assertThat(List.of("/", "/health", "/docs/", "/static/", "/static/a/"))
-                    .noneMatch(path -> redtier.limiter().isLimited(get(path)));
+                    .noneMatch(path -> redtier.internals().limiter().isLimited(get(path)));
             assertThat(List.of("/health/", "/health//", "/docs", "/docs//"))
-                    .allMatch(path -> redtier.limiter().isLimited(get(path)));
+                    .allMatch(path -> redtier.internals().limiter().isLimited(get(path)));
         }
     }
 
     @Test
     void aLimitForChecksByNameCountsNoRequest() {
         try (Redtier redtier = redtier("{'exports': {" + FIVE + ", 'when': {'byNameOnly': true}}}")) {
-            assertThat(redtier.limiter().isLimited(get("/"))).isFalse();
-            assertThat(redtier.limiter().check(get("/")).limits()).isEmpty();
-            assertThat(redtier.limiter().check("exports", "acme", 5).allowed()).isTrue();
-            assertThat(redtier.limiter().check("exports", "acme", 1).allowed()).isFalse();
+            assertThat(redtier.internals().limiter().isLimited(get("/"))).isFalse();
+            assertThat(redtier.internals().limiter().check(get("/")).limits()).isEmpty();
+            assertThat(redtier.internals().limiter().check("exports", "acme", 5).allowed())
+                    .isTrue();
+            assertThat(redtier.internals().limiter().check("exports", "acme", 1).allowed())
+                    .isFalse();
         }
     }
 
@@ -110,10 +113,13 @@ class CountedRequestsIT {
 
             respond(redtier, passed.get(0), 401, 200);
             respond(redtier, passed.get(1));
-            assertThat(redtier.limiter().peek(get("/login")).allowed()).isFalse();
+            assertThat(redtier.internals().limiter().peek(get("/login")).allowed())
+                    .isFalse();
             respond(redtier, passed.get(2), 200, 200);
-            assertThat(redtier.limiter().check(get("/login")).allowed()).isTrue();
-            assertThat(redtier.limiter().check(get("/login")).allowed()).isFalse();
+            assertThat(redtier.internals().limiter().check(get("/login")).allowed())
+                    .isTrue();
+            assertThat(redtier.internals().limiter().check(get("/login")).allowed())
+                    .isFalse();
         }
     }
 
@@ -121,8 +127,8 @@ class CountedRequestsIT {
     void aRefundLeavesOtherLimitsCounted() {
         try (Redtier redtier =
                 redtier("{'any': {" + FIVE + "}, 'failed': {" + FIVE + ", 'when': {'statuses': [401]}}}")) {
-            respond(redtier, redtier.limiter().check(get("/")), 200);
-            assertThat(redtier.limiter().check(get("/")).limits())
+            respond(redtier, redtier.internals().limiter().check(get("/")), 200);
+            assertThat(redtier.internals().limiter().check(get("/")).limits())
                     .extracting(Decision.Limit::remaining)
                     .containsExactly(3L, 4L);
         }
@@ -133,7 +139,7 @@ class CountedRequestsIT {
     void aSlowResponseDoesNotRefundTheTokenOfALaterRequest(String algorithm) throws InterruptedException {
         try (Redtier redtier = redtier("{'slow': {'algorithm': '" + algorithm
                 + "', 'rate': {'limit': 1, 'window': '500ms'}, 'when': {'statuses': [401]}}}")) {
-            RateLimiter limiter = redtier.limiter();
+            ProxyRateLimiter limiter = redtier.internals().limiter();
             AdmittedRequest slow = limiter.track(limiter.check(get("/"))).orElseThrow();
             Thread.sleep(550);
             long refilled = System.nanoTime() + Duration.ofMillis(490).toNanos();
@@ -149,7 +155,7 @@ class CountedRequestsIT {
     }
 
     private static void respond(Redtier redtier, Decision decision, int... statuses) {
-        AdmittedRequest request = redtier.limiter().track(decision).orElseThrow();
+        AdmittedRequest request = redtier.internals().limiter().track(decision).orElseThrow();
         for (int status : statuses) {
             request.responded(status);
         }

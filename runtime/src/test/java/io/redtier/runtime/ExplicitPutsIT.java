@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.MemoryFaults.reachReserve;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.runtime.testing.OneRedis;
@@ -51,7 +52,9 @@ class ExplicitPutsIT {
                         .put(key, value)
                         .toCompletableFuture()
                         .join(),
-                (key, value) -> redtier.cacheSteps("products", Session.class).put(key, value, Duration.ofHours(1)));
+                (key, value) -> redtier.internals()
+                        .cacheSteps("products", Session.class)
+                        .put(key, value, Duration.ofHours(1)));
     }
 
     private static Session stored(Redtier redtier, String key) {
@@ -81,8 +84,10 @@ class ExplicitPutsIT {
             cache.get("loaded", key -> OLD);
             cache.getAll(List.of("bulk"), keys -> Map.of("bulk", OLD));
             cache.put("written", OLD, (key, value) -> {});
-            CacheLease<Session> lease =
-                    redtier.cacheSteps("products", Session.class).claim("page").lease();
+            CacheLease<Session> lease = redtier.internals()
+                    .cacheSteps("products", Session.class)
+                    .claim("page")
+                    .lease();
             assertThat(lease.storeAt("variant", OLD, Duration.ofHours(1))).isFalse();
             lease.release();
             assertThat(redis.keys("catalog:products:{*}")).isEmpty();

@@ -8,9 +8,9 @@ import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.DocumentSignature;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.DocumentSignature;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.Lookup.Source;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.testing.RoundTrips;
@@ -77,7 +78,7 @@ class NearCacheIT {
     void aStepTellsWhatIsInMemoryWithoutARoundTrip() throws IOException {
         try (Redtier redtier = withProducts(REDIS.server(), NEAR)) {
             products(redtier).put("42", "lamp");
-            CacheSteps<String> steps = redtier.cacheSteps("products", String.class);
+            CacheSteps<String> steps = redtier.internals().cacheSteps("products", String.class);
             assertThat(steps.findNear("42")).isNull();
             eventually("the value is in memory").until(() -> {
                 steps.find("42");

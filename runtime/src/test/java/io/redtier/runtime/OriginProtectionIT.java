@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
@@ -109,9 +111,10 @@ class OriginProtectionIT {
     }
 
     private Product read(Path path, String key, Function<String, Product> origin) {
-        var objects =
-                redtier.objectCaches().get("products", Product.class, getClass().getClassLoader());
-        AsyncCache<Product> async = redtier.asyncCache("products", Product.class);
+        var objects = redtier.internals()
+                .objectCaches()
+                .get("products", Product.class, getClass().getClassLoader());
+        ProxyCache<Product> async = redtier.internals().asyncCache("products", Product.class);
         return switch (path) {
             case BLOCKING -> cache().get(key, origin::apply).value();
             case ASYNC ->

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.objects.ObjectCache;
 import io.redtier.runtime.testing.Documents;
@@ -153,8 +153,9 @@ class PendingInvalidationsIT {
     @Test
     void aFailedPutDeletesOnlyInTheCacheOfAFramework() {
         start(PLAIN);
-        ObjectCache objects =
-                redtier.objectCaches().get("products", String.class, getClass().getClassLoader());
+        ObjectCache objects = redtier.internals()
+                .objectCaches()
+                .get("products", String.class, getClass().getClassLoader());
         objects.preparePut("2", "old").run();
         assertThat(objects.find("2")).isNotNull();
         rejectWrites();

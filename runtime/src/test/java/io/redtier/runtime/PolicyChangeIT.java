@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.Lookup.Source;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.InstanceReport.CacheCounts;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;

@@ -4,7 +4,7 @@ import static io.redtier.testredis.Waits.eventually;
 import static io.redtier.testredis.Waits.throughout;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.QueueEntry;

@@ -123,9 +123,10 @@ class RateLimiterIT {
                     .header("x-user-id", "bob")
                     .build();
 
-            assertThat(redtier.limiter().isLimited(request("bob"))).isTrue();
-            assertThat(redtier.limiter().isLimited(page)).isFalse();
-            assertThat(unlimited.limiter().isLimited(request("bob"))).isFalse();
+            assertThat(redtier.internals().limiter().isLimited(request("bob"))).isTrue();
+            assertThat(redtier.internals().limiter().isLimited(page)).isFalse();
+            assertThat(unlimited.internals().limiter().isLimited(request("bob")))
+                    .isFalse();
             // To ask counts nothing.
             assertThat(redtier.limiter().check(request("bob")).allowed()).isTrue();
         }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Lookup.Source;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.RoundTrips;
 import io.redtier.testredis.RedisServers;
@@ -74,7 +75,7 @@ class ReplicaReadsIT {
                 }))
                 .isEmpty();
 
-        CacheSteps<String> steps = redtier.cacheSteps("products", String.class);
+        CacheSteps<String> steps = redtier.internals().cacheSteps("products", String.class);
         assertThat(onReplica(() -> assertThat(steps.find("42").value()).isEqualTo("lamp")))
                 .hasSize(1);
         assertThat(onReplica(() -> assertThat(steps.findLatest("42").value()).isEqualTo("lamp")))

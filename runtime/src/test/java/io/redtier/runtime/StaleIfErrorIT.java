@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.cache.PolicySteps;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.objects.ObjectCache;
 import io.redtier.runtime.protocol.InfoReply;
@@ -104,7 +104,9 @@ class StaleIfErrorIT {
     }
 
     private ObjectCache objects() {
-        return redtier.objectCaches().get("products", Price.class, getClass().getClassLoader());
+        return redtier.internals()
+                .objectCaches()
+                .get("products", Price.class, getClass().getClassLoader());
     }
 
     private Object read(Path path, Supplier<Price> origin) {
@@ -268,7 +270,8 @@ class StaleIfErrorIT {
         try (Jedis redis = server.connect()) {
             redis.configSet("min-replicas-to-write", "1");
         }
-        redtier.asyncCache("products", Price.class)
+        redtier.internals()
+                .asyncCache("products", Price.class)
                 .claim("k")
                 .toCompletableFuture()
                 .join()
@@ -314,7 +317,7 @@ class StaleIfErrorIT {
     void aPendingInvalidationEndsTheValue() {
         Cache<Price> cache = start(STALE);
         storeStale(cache);
-        var pending = ((PolicySteps<Price>) redtier.cacheSteps("products", Price.class)).pending();
+        var pending = ((PolicySteps<Price>) redtier.internals().cacheSteps("products", Price.class)).pending();
         assertThatThrownBy(() -> cache.get("k", key -> {
                     pending.add(
                             redtier.document().orElseThrow().caches().get("products"), Target.keys(List.of(key)), null);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.proxy.CacheLease;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;
@@ -38,7 +40,7 @@ class WaitingCallersIT {
                     server.address(),
                     "\"ttl\": \"1h\", \"stampedeProtection\": {\"lease\": \"100s\", \"maxWait\": \"0s\"}"))
             .build();
-    private final AsyncCache<String> async = redtier.asyncCache("products", String.class);
+    private final ProxyCache<String> async = redtier.internals().asyncCache("products", String.class);
     private final AtomicInteger loads = new AtomicInteger();
 
     @BeforeEach

@@ -4,8 +4,8 @@ import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.KeySchema;
-import io.redtier.runtime.document.ZoneHint;
+import io.redtier.runtime.contract.KeySchema;
+import io.redtier.runtime.contract.ZoneHint;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.testredis.RedisServers;

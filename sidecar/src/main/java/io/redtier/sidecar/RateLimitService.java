@@ -73,7 +73,7 @@ public final class RateLimitService implements AutoCloseable {
                     routes = ActiveRoutes.of(document);
                     statistics.retainPolicies(routes);
                 })
-                .gatewayCalls(statistics::report)
+                .internal(internal -> internal.gatewayCalls = statistics::report)
                 .build();
     }
 
@@ -121,8 +121,8 @@ public final class RateLimitService implements AutoCloseable {
     }
 
     private Checker checker(WorkerExecutor workers, CheckBudget budget) {
-        Probes probes = new Probes(workers, redtier.limiter(), redtier::redeemProbeToken, statistics);
-        return new Checker(vertx, workers, redtier.limiter(), () -> routes, statistics, budget, probes);
+        Probes probes = new Probes(workers, redtier.limiter(), redtier.internals()::redeemProbeToken, statistics);
+        return new Checker(vertx, workers, redtier.internals().limiter(), () -> routes, statistics, budget, probes);
     }
 
     /** A new pod gets no calls before it can count them. A later outage of Redis must not remove all pods. */

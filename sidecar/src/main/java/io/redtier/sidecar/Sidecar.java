@@ -91,14 +91,16 @@ public final class Sidecar implements AutoCloseable {
                 .objectMapper(new CBORMapper())
                 // A worker asks for limits and responses at the same time.
                 .maxConnections(2 * WORKERS + 1)
-                .nearCacheBytes(Runtime.getRuntime().maxMemory() / NEAR_CACHES_SHARE)
-                .unpackLimit(UnpackLimit.of(MemoryBudget.UNRESERVED_VALUE_BYTES))
                 .onPolicyChange(cacheRules::update)
-                // The proxy creates its own spans.
-                .tracer(config.api() == null ? Tracing.NONE : traces.forLibrary())
+                .internal(internal -> {
+                    internal.nearCacheBytes = Runtime.getRuntime().maxMemory() / NEAR_CACHES_SHARE;
+                    internal.unpackLimit = UnpackLimit.of(MemoryBudget.UNRESERVED_VALUE_BYTES);
+                    // The proxy creates its own spans.
+                    internal.tracing = config.api() == null ? Tracing.NONE : traces.forLibrary();
+                })
                 .build();
         cacheRules.connect(redtier);
-        memory.shareWith(redtier.nearCacheBudget());
+        memory.shareWith(redtier.internals().nearCacheBudget());
         this.bodies = new BodyMemoryBudget(
                 Runtime.getRuntime().maxMemory() / BODIES_SHARE, memory, shedding::recordStalledClient);
         this.caching = new ResponseCache(cacheRules, bodies);
@@ -157,13 +159,13 @@ public final class Sidecar implements AutoCloseable {
                 () -> {
                     ProxyVerticle proxyVerticle = new ProxyVerticle(
                             config,
-                            redtier.limiter(),
+                            redtier.internals().limiter(),
                             caching,
                             workers,
                             inFlightRequests,
                             shedding,
                             corsMemory,
-                            redtier.untrustedProxies(),
+                            redtier.internals().untrustedProxies(),
                             connectionReuse,
                             traces.forEventLoop());
                     proxyVerticles.add(proxyVerticle);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.Time;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.NearCache;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
@@ -13,7 +14,6 @@ import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.HttpCaching;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.PolicyDocument;

@@ -126,7 +126,8 @@ class CompressedValuesMemoryIT {
             assertThat(new JsonObject(rejected.body()).getString("detail"))
                     .contains(cache, "after decompression", "redtier.io/sidecar-memory-limit");
         }
-        RawJson kept = java.cacheSteps(cache, RawJson.class).find("large").value();
+        RawJson kept =
+                java.internals().cacheSteps(cache, RawJson.class).find("large").value();
         assertThat(kept.bytes()).isEqualTo(large.bytes());
 
         java.cache(cache, RawJson.class).invalidateAll();

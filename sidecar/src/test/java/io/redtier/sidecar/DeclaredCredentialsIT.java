@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.HttpCaching;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.SigningKey;
 import io.redtier.runtime.testing.TokenPolicies;
 import io.redtier.sidecar.cache.CachedResponse;
@@ -156,7 +156,7 @@ class DeclaredCredentialsIT {
     /** Uses the keys that version 0.3.0 wrote. */
     @Test
     void responsesUnderKeysWithoutARuleAreNotServedButPathVersionsAreShared() throws Exception {
-        CacheSteps<ResponseCacheEntry> older = library.cacheSteps("pages", ResponseCacheEntry.class);
+        CacheSteps<ResponseCacheEntry> older = library.internals().cacheSteps("pages", ResponseCacheEntry.class);
         CachedResponse ofAnn = new CachedResponse(
                 200,
                 List.of(),

@@ -4,8 +4,8 @@ import static io.redtier.sidecar.ApiWorld.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Cache;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.sidecar.ApiWorld.Reply;
 import io.redtier.sidecar.api.ApiLimits;
 import java.io.IOException;
@@ -207,7 +207,11 @@ class LocalApiCachesIT {
 
     @Test
     void aCallerThatWaitedTooLongGetsALeaseThatStoresNothing() {
-        assertThat(world.java.cacheSteps("impatient", Product.class).claim("1").lease())
+        assertThat(world.java
+                        .internals()
+                        .cacheSteps("impatient", Product.class)
+                        .claim("1")
+                        .lease())
                 .isNotNull();
 
         String path = "caches/impatient/keys/1";

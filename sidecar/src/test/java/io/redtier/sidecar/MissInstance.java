@@ -3,15 +3,15 @@ package io.redtier.sidecar;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.Cache;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.objects.ObjectCache;
 import io.redtier.runtime.objects.Read;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.sidecar.MissTraffic.Call;
@@ -95,7 +95,8 @@ final class MissInstance implements AutoCloseable {
         Supplier<CompletableFuture<String>> query = () -> origin.query(call).thenApply(answer -> answer.value(call));
         Supplier<String> blocking = () -> origin.query(call).join().value(call);
         Cache<String> cache = library.cache(name, String.class).withTtl((same, value) -> ttl(value));
-        AsyncCache<String> async = library.asyncCache(name, String.class).withTtl((same, value) -> ttl(value));
+        ProxyCache<String> async =
+                library.internals().asyncCache(name, String.class).withTtl((same, value) -> ttl(value));
         return switch (call.route()) {
             case BLOCKING -> cache.get(key, same -> blocking.get()).value();
             case ASYNC ->
@@ -130,7 +131,8 @@ final class MissInstance implements AutoCloseable {
     }
 
     private ObjectCache methods(String name) {
-        return library.objectCaches()
+        return library.internals()
+                .objectCaches()
                 .get(name, String.class, getClass().getClassLoader())
                 .withTtl(MissInstance::ttl);
     }

@@ -1,8 +1,8 @@
 package io.redtier.sidecar;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.httprules.routes.ProbeReport;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.DocumentSignature;
-import io.redtier.runtime.document.GatewayCalls;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.DocumentSignature;
+import io.redtier.runtime.contract.GatewayCalls;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.policy.ProbeTokens;
 import io.redtier.sidecar.config.ServiceConfig;
 import io.vertx.core.json.JsonObject;

@@ -6,11 +6,11 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.NearCache;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LoadLimit;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;

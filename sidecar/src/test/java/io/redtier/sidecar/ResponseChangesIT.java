@@ -5,8 +5,8 @@ import static io.redtier.sidecar.CachingWorld.status;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.OverBudget;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;

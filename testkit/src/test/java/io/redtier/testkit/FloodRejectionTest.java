@@ -9,6 +9,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -174,7 +175,7 @@ class FloodRejectionTest {
             flood(limiter);
             RequestAttributes counted = RequestAttributes.builder()
                     .header("X-User", "ann")
-                    .header(RateLimiter.TICKET_HEADER, "a".repeat(32))
+                    .header(ProxyRateLimiter.TICKET_HEADER, "a".repeat(32))
                     .build();
             assertThat(limiter.checkInMemory(counted)).isEmpty();
             assertThat(limiter.check(counted).allowed()).isFalse();

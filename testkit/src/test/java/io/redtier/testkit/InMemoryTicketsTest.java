@@ -2,10 +2,10 @@ package io.redtier.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -31,14 +31,14 @@ class InMemoryTicketsTest {
     private static RequestAttributes request(String ticket) {
         return RequestAttributes.builder()
                 .clientIp("192.0.2.1")
-                .header(RateLimiter.TICKET_HEADER, ticket)
+                .header(ProxyRateLimiter.TICKET_HEADER, ticket)
                 .build();
     }
 
     @Test
     void aRefundedTicketReturnsItsCountOnce() {
         try (InMemoryRedtier kit = InMemoryRedtier.start(SERVICE)) {
-            RateLimiter limiter = kit.redtier().limiter();
+            ProxyRateLimiter limiter = kit.redtier().internals().limiter();
             List<String> tickets = limiter.issueTickets(limiter.checkAll(List.of(request(""), request(""))));
             kit.apply(WORKLOAD);
 
@@ -55,7 +55,7 @@ class InMemoryTicketsTest {
     @Test
     void aTicketIsValidOnceAndForOneMinute() {
         try (InMemoryRedtier kit = InMemoryRedtier.start(SERVICE)) {
-            RateLimiter limiter = kit.redtier().limiter();
+            ProxyRateLimiter limiter = kit.redtier().internals().limiter();
             List<String> tickets =
                     limiter.issueTickets(limiter.checkAll(List.of(request(""), request(""), request(""))));
             assertThat(tickets.get(2)).as("of the rejected request").isEmpty();

@@ -19,7 +19,7 @@ class ScheduledRunsTest {
 
     private final InMemoryRedtier kit = InMemoryRedtier.start(
             Policies.at("anywhere:6379"), settings -> settings.commandTimeout(Duration.ofSeconds(10)));
-    private final ScheduledRuns first = kit.redtier().scheduledRuns();
+    private final ScheduledRuns first = kit.redtier().internals().scheduledRuns();
     private final ScheduledRuns second =
             new ScheduledRuns(name -> (LeaseLock) kit.redtier().lock(name));
 

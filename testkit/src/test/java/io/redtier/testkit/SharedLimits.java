@@ -2,11 +2,11 @@ package io.redtier.testkit;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.testredis.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class SharedLimits implements AutoCloseable {
 
     final InMemoryRedtier kit;
     /** Leaves every decision to Redis, as versions before 0.3.0 do. */
-    final RateLimiter exact;
+    final ProxyRateLimiter exact;
     /** Of all instances that decide in memory. */
     final MeterRegistry meters = new SimpleMeterRegistry();
 
@@ -30,7 +30,7 @@ final class SharedLimits implements AutoCloseable {
     /** @param limits the fields of each limit, as JSON with single quotes; the default key is the header X-User */
     SharedLimits(String... limits) {
         kit = InMemoryRedtier.start(document(limits), settings -> settings.commandTimeout(Duration.ofSeconds(10)));
-        exact = kit.redtier().limiter();
+        exact = kit.redtier().internals().limiter();
     }
 
     static PolicyDocument document(String... limits) {

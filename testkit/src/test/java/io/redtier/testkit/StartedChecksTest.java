@@ -5,8 +5,8 @@ import static io.redtier.testkit.SharedLimits.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RateLimiter;
-import io.redtier.runtime.StartedCheck;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class StartedChecksTest {
     @Test
     void eachRequestIsCountedOnceAndKeepsItsPlace() {
         try (SharedLimits limits = new SharedLimits(hourly(2))) {
-            RateLimiter limiter = limits.instance().limiter();
+            ProxyRateLimiter limiter = limits.instance().internals().limiter();
             limiter.checkAll(Collections.nCopies(22, ANN));
             StartedCheck known = limiter.startCheck(ANN);
             StartedCheck open = limiter.startCheck(request("bob", ""));
@@ -40,7 +40,7 @@ class StartedChecksTest {
     @Test
     void aPolicyChangeAppliesToAStartedCheck() {
         try (SharedLimits limits = new SharedLimits(hourly(2))) {
-            RateLimiter limiter = limits.instance().limiter();
+            ProxyRateLimiter limiter = limits.instance().internals().limiter();
             StartedCheck check = limiter.startCheck(ANN);
             limits.apply(hourly(9));
 

@@ -120,7 +120,10 @@ class ValueTtlTest {
         Cache<Token> tokens = cache("ahead");
         tokens.put("1", new Token(60));
         assertThat(tokens.explain("1").nextRefresh()).isBetween(Duration.ofSeconds(44), Duration.ofSeconds(46));
-        assertThat(redtier.cacheSteps("ahead", Token.class).find("1").refreshDue())
+        assertThat(redtier.internals()
+                        .cacheSteps("ahead", Token.class)
+                        .find("1")
+                        .refreshDue())
                 .isFalse();
 
         kit.time().advance(Duration.ofSeconds(47));

@@ -3,7 +3,7 @@ package io.redtier.backup;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.backup.Manifest.Shard;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.redtier.backup;
 
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import software.amazon.awssdk.core.exception.SdkClientException;

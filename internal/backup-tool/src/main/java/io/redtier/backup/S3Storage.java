@@ -1,7 +1,7 @@
 package io.redtier.backup;
 
 import io.redtier.backup.BackupConfig.Destination;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import io.redtier.runtime.tls.PemContext;
 import java.io.IOException;
 import java.io.InputStream;

@@ -22,7 +22,8 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "java..",
                     "io.redtier.compiler..",
-                    "io.redtier.runtime.document",
+                    "io.redtier.runtime.document..",
+                    "io.redtier.runtime.contract",
                     "io.redtier.runtime.recording.format",
                     "io.redtier.crds..",
                     "io.fabric8.kubernetes.api.model..",

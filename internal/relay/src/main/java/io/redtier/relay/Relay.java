@@ -5,7 +5,7 @@ import io.redtier.relay.api.RelayConfig.Shard;
 import io.redtier.relay.api.RelayStatus;
 import io.redtier.relay.shard.Settings;
 import io.redtier.relay.source.Connector;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

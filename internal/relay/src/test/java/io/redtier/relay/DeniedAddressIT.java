@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import io.redtier.testredis.RedisNode;
 import java.io.IOException;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.redtier.operator.acl;
 
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

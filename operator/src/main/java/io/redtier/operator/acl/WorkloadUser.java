@@ -1,6 +1,6 @@
 package io.redtier.operator.acl;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
 import java.util.List;

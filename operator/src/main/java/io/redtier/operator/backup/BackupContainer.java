@@ -28,7 +28,7 @@ import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsPods;
 import io.redtier.operator.rediscluster.tls.TlsPolicy;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.redtier.crds.rediscluster.BackupScheduleStatus;
 import io.redtier.crds.rediscluster.BackupSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.schedule.CronSchedule;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

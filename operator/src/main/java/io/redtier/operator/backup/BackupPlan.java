@@ -19,7 +19,7 @@ import io.redtier.operator.backup.BackupJob.Order;
 import io.redtier.operator.backup.BackupJob.Source;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.plan.ApprovalKind;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

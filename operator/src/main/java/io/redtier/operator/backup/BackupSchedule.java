@@ -21,7 +21,7 @@ import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.schedule.CronSchedule;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;

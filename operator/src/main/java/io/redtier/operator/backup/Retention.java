@@ -5,7 +5,7 @@ import io.redtier.crds.backup.BackupPhase;
 import io.redtier.crds.backup.RedisBackup;
 import io.redtier.crds.rediscluster.RetentionSpec;
 import io.redtier.crds.storage.BackupDestination;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

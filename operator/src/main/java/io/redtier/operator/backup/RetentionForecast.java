@@ -4,7 +4,7 @@ import io.redtier.crds.rediscluster.RetentionLimit;
 import io.redtier.crds.rediscluster.RetentionSpec;
 import io.redtier.crds.rediscluster.RetentionStatus;
 import io.redtier.operator.schedule.CronSchedule;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

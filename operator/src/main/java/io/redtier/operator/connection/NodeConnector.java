@@ -3,7 +3,7 @@ package io.redtier.operator.connection;
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.leaderelection.Fence;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import io.redtier.runtime.tls.NodeSocketFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package io.redtier.operator.connection;
 
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.net.InetAddress;
 import java.util.function.Consumer;
 import redis.clients.jedis.exceptions.JedisConnectionException;

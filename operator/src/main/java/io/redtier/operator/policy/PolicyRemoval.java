@@ -17,7 +17,7 @@ import io.redtier.operator.policy.status.PolicyReporter;
 import io.redtier.operator.policy.watch.PolicyIndexer;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.threads.SharedExecutor;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;

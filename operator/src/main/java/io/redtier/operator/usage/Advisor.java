@@ -2,7 +2,7 @@ package io.redtier.operator.usage;
 
 import io.redtier.crds.usage.UsageAdvice;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.crds.usage.NamespaceUsage;
-import io.redtier.runtime.document.Sizes;
+import io.redtier.runtime.document.values.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

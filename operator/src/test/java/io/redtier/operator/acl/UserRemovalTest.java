@@ -2,7 +2,7 @@ package io.redtier.operator.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

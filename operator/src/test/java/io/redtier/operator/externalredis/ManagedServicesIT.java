@@ -33,7 +33,7 @@ import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.NodeSampler;
 import io.redtier.operator.usage.Owner;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.tls.PemContext;

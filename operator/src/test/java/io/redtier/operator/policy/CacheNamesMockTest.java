@@ -3,7 +3,7 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.CachePolicy;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy;
 
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.Features;
-import io.redtier.runtime.document.InstanceReport;
 import java.util.Map;
 
 /** Creates reports with the features that an instance of this version supports. */

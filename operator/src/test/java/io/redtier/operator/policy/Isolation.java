@@ -3,7 +3,7 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -11,7 +11,7 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.rediscluster.users.UserPlan;
 import io.redtier.operator.rediscluster.users.UserPlans;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.NeedsServers;
 import io.redtier.testredis.RedisProcess;

@@ -12,7 +12,7 @@ import io.redtier.runtime.Cache;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.WatcherException;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.Labels;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;

@@ -41,7 +41,7 @@ import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.crds.ClusterKind;
 import io.redtier.operator.acl.UserSecret;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import io.redtier.testredis.RedisProcess;
 import java.nio.file.Path;

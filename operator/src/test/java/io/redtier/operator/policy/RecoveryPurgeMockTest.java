@@ -15,7 +15,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.status.Conditions;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.redtier.operator.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.crds.policy.CachePolicy;
-import io.redtier.runtime.document.DocumentSignature;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.DocumentSignature;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.document.Workload;

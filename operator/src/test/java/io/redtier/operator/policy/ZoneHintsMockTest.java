@@ -7,11 +7,9 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -72,15 +70,7 @@ class ZoneHintsMockTest {
                                         document.revision(),
                                         null,
                                         Map.of(),
-                                        Map.of(),
-                                        Set.of(),
-                                        List.of(),
-                                        Map.of(),
-                                        null,
-                                        Set.of(),
-                                        Map.of(),
-                                        List.of(),
-                                        List.of())
+                                        Map.of())
                                 .write());
             }
             awaitHints(redis, key, Map.of("zone:a", "zone-a fd00::1", "zone:b", "zone-b fd00::2", "zone:c", "zone-c"));

@@ -13,7 +13,7 @@ import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.text.SafeText;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -7,7 +7,7 @@ import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.probe.Finding;
 import io.redtier.kubectl.probe.ProbeTarget;
 import io.redtier.kubectl.probe.Verification;
-import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.contract.DocumentSignature;
 import io.redtier.runtime.document.Network;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

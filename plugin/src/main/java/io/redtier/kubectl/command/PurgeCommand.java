@@ -14,7 +14,7 @@ import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.kubectl.text.SafeText;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

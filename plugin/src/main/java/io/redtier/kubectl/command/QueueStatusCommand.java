@@ -10,7 +10,7 @@ import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.status.StatusReader;
 import io.redtier.kubectl.text.Table;
 import io.redtier.kubectl.text.Table.Cell;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

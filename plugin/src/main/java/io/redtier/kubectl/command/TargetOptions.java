@@ -1,7 +1,7 @@
 package io.redtier.kubectl.command;
 
 import io.redtier.kubectl.kube.Target;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;

@@ -1,8 +1,8 @@
 package io.redtier.kubectl.explain;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;

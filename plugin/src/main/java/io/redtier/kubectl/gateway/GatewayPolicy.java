@@ -5,10 +5,10 @@ import io.redtier.crds.policy.RouteKind;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.RouteEntry;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ public record GatewayPolicy(
         FailureMode othersFailure) {
 
     /** The header in which the service tells a sidecar or the library that a request was already counted. */
-    static final String COUNTED = RateLimiter.TICKET_HEADER;
+    static final String COUNTED = ProxyRateLimiter.TICKET_HEADER;
 
     /** The namespace becomes part of names that a Caddyfile cannot quote. */
     public GatewayPolicy {

@@ -7,7 +7,7 @@ import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.requests.QuotaRequest;
 import io.redtier.compiler.requests.RecordRequest;
 import io.redtier.crds.conditions.PolicyConditions.CachesNotEmptied;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

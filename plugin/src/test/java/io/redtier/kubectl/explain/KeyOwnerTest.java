@@ -2,7 +2,7 @@ package io.redtier.kubectl.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PrefixEntry;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.redtier.kubectl.gateway.RealGateways.Gateway;
 import io.redtier.kubectl.probe.Finding;
 import io.redtier.kubectl.probe.ProbeTarget;
 import io.redtier.kubectl.probe.Verification;
-import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.contract.DocumentSignature;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.testredis.RedisProcess;
 import io.redtier.testredis.Slow;

@@ -6,8 +6,10 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Keeps event loops from waiting for Redis. */
+@ApiStatus.Internal
 public final class Workers {
     private Workers() {}
 

@@ -1,14 +1,14 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.AsyncCacheLoader;
-import io.redtier.runtime.CacheSteps.Claim;
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.Miss.Next;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
+import io.redtier.runtime.proxy.CacheSteps.Claim;
+import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.redis.ScriptValues;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,15 +1,15 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.CacheExpiry;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.tag.TagLogs;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Reads and writes the cache of a {@link PolicyCache} for callers that hold no thread while they wait. */
-final class AsyncPolicyCache<T> implements AsyncCache<T> {
+final class AsyncPolicyCache<T> implements ProxyCache<T> {
     private final String name;
     private final SnapshotSource<T> snapshots;
     private final Refresher refresher;
@@ -215,17 +215,17 @@ final class AsyncPolicyCache<T> implements AsyncCache<T> {
     }
 
     @Override
-    public AsyncCache<T> tagged(String... tags) {
+    public ProxyCache<T> tagged(String... tags) {
         return taggedBy(Tagging.fixed(tags));
     }
 
     @Override
-    public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
+    public ProxyCache<T> taggedBy(CacheTagger<? super T> tagger) {
         return new AsyncPolicyCache<>(this, snapshots.taggedBy(tagger));
     }
 
     @Override
-    public AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
+    public ProxyCache<T> withTtl(CacheExpiry<? super T> expiry) {
         return new AsyncPolicyCache<>(this, snapshots.withTtl(expiry));
     }
 

@@ -1,11 +1,11 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheSteps.Found;
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.redis.KeyLength;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +21,7 @@ final class BatchRead<T> {
     private final Read<T>[] reads;
     private final List<Missing> missing = new ArrayList<>();
 
-    /** @param longest see {@link io.redtier.runtime.CacheSteps#findAll} */
+    /** @param longest see {@link io.redtier.runtime.proxy.CacheSteps#findAll} */
     @SuppressWarnings({"unchecked", "rawtypes"})
     BatchRead(CacheSnapshot<T> snapshot, List<String> keys, int longest) {
         this.snapshot = snapshot;

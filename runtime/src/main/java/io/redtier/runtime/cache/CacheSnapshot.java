@@ -1,18 +1,18 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheExpiry;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.HotKeys;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScheduledCalls;

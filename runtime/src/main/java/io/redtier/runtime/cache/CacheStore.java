@@ -4,7 +4,7 @@ import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.PipelinedCalls;

@@ -6,7 +6,7 @@ import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.load.CacheLoads;

@@ -1,8 +1,8 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.proxy.CacheLease;
 import java.time.Duration;
 import java.util.Collection;
 

@@ -1,11 +1,11 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.json.JsonFailures;
 import io.redtier.runtime.json.NotWholeException;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.tag.EntryTags;
 import java.io.IOException;
 import java.time.Duration;

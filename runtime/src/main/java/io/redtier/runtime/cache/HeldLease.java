@@ -1,8 +1,8 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
+import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
 import java.util.Collection;

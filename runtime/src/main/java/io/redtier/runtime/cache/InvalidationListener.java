@@ -1,6 +1,6 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.Subscription;

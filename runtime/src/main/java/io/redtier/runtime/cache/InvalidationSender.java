@@ -1,8 +1,8 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;

@@ -1,8 +1,8 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.LoopCalls;
 import java.io.IOException;

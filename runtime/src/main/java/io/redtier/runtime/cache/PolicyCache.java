@@ -3,7 +3,6 @@ package io.redtier.runtime.cache;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExpiry;
@@ -20,6 +19,7 @@ import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.ValueCodec.Decoded;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.PolicyStore;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.redis.KeyLength;
 import java.io.IOException;
 import java.util.Collection;
@@ -80,12 +80,12 @@ public final class PolicyCache<T> implements Cache<T> {
     }
 
     /** The same cache for callers that hold no thread while they wait. */
-    public AsyncCache<T> async(AsyncOperations operations) {
+    public ProxyCache<T> async(AsyncOperations operations) {
         return asyncView(operations);
     }
 
     /** As {@link #async(AsyncOperations)}, with another limit of decompression. */
-    public AsyncCache<T> async(AsyncOperations operations, UnpackLimit limit) {
+    public ProxyCache<T> async(AsyncOperations operations, UnpackLimit limit) {
         return new AsyncPolicyCache<>(
                 name, snapshots.unpacking(limit), refresher, meters, operations, workers.tagLogs());
     }

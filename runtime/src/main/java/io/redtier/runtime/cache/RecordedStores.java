@@ -1,6 +1,6 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.RecordedValue;
 import io.redtier.runtime.recording.format.CacheEvent;
 import io.redtier.runtime.recording.format.CacheEvent.Kind;

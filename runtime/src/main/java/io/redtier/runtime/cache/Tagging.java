@@ -1,7 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheTagger;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.tag.EntryTags;
 import io.redtier.runtime.tag.TagLog;
 import io.redtier.runtime.tag.TagLogs;

@@ -6,7 +6,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUp.Outcome;
 import io.redtier.runtime.WarmUpKeys;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;

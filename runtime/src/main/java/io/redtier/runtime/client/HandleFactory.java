@@ -5,14 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Cache;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.Queue;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RedisData;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.WriteBehind;
@@ -25,7 +22,7 @@ import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.cache.UnpackLimit;
 import io.redtier.runtime.context.AppContext;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.WholeJson;
@@ -42,6 +39,9 @@ import io.redtier.runtime.objects.PolicyTransitions;
 import io.redtier.runtime.policy.PolicyFile;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.ProxyCache;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.queue.QueueMeters;
 import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.ConnectionSettings;
@@ -85,7 +85,7 @@ public final class HandleFactory implements AutoCloseable {
     private final ScriptedRateLimiter limiter;
     private final Map<CacheHandle, PolicyCache<?>> caches = new ConcurrentHashMap<>();
     private final Map<CacheHandle, CacheSteps<?>> steps = new ConcurrentHashMap<>();
-    private final Map<CacheHandle, AsyncCache<?>> asyncCaches = new ConcurrentHashMap<>();
+    private final Map<CacheHandle, ProxyCache<?>> asyncCaches = new ConcurrentHashMap<>();
 
     private final Map<CacheHandle, PendingWrites<?>> pendingWrites = new ConcurrentHashMap<>();
 
@@ -164,7 +164,7 @@ public final class HandleFactory implements AutoCloseable {
         return identities;
     }
 
-    public RateLimiter limiter() {
+    public ProxyRateLimiter limiter() {
         return limiter;
     }
 
@@ -208,17 +208,17 @@ public final class HandleFactory implements AutoCloseable {
         return cache;
     }
 
-    public <T> AsyncCache<T> asyncCache(String name, JavaType type) {
+    public <T> ProxyCache<T> asyncCache(String name, JavaType type) {
         PolicyCache<T> values = values(name, type);
         // One, too: callers that miss the same key meet in it.
         @SuppressWarnings("unchecked")
-        AsyncCache<T> cache = (AsyncCache<T>) asyncCaches.computeIfAbsent(
+        ProxyCache<T> cache = (ProxyCache<T>) asyncCaches.computeIfAbsent(
                 new CacheHandle(name, type), handle -> values.async(backgroundTasks.operations));
         return new WriteBehindCache<>(values, this.<T>changes(name, type)).async(cache, backgroundTasks.operations);
     }
 
     /** As {@link #asyncCache(String, JavaType)}, with another limit of decompression. */
-    public <T> AsyncCache<T> asyncCache(String name, JavaType type, UnpackLimit limit) {
+    public <T> ProxyCache<T> asyncCache(String name, JavaType type, UnpackLimit limit) {
         PolicyCache<T> values = values(name, type);
         return new WriteBehindCache<>(values, this.<T>changes(name, type))
                 .async(values.async(backgroundTasks.operations, limit), backgroundTasks.operations);

@@ -11,6 +11,7 @@ import io.redtier.runtime.document.CacheEntry.Strategy;
 import io.redtier.runtime.document.CacheEntry.WarmUp;
 import io.redtier.runtime.document.CacheEntry.WriteBehind;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;

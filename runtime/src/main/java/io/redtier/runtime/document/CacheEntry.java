@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import io.redtier.runtime.document.values.Sizes;
 import java.time.Duration;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -1,10 +1,13 @@
 package io.redtier.runtime.document;
 
+import static io.redtier.runtime.document.values.Names.NAME;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.LimitEntry.Response;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +17,6 @@ import java.util.regex.Pattern;
 
 /** Decodes a JSON tree to a {@link PolicyDocument}, or throws with all its errors. Pure. */
 final class DocumentDecoder {
-    static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
     private static final String NAME_RULE = "use at most 63 letters, digits, '-', '_' and '.'";
     /** See {@link GatewayEntry#qualifiedLimit}. */
     private static final Pattern QUALIFIED_NAME = Pattern.compile("([a-z0-9.-]{1,253}/)?" + NAME.pattern());

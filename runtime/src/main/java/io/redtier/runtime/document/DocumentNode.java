@@ -1,6 +1,8 @@
 package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.runtime.document.values.Durations;
+import io.redtier.runtime.document.values.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,6 +6,8 @@ import io.redtier.runtime.document.LimitEntry.HeaderMatch;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.document.LimitEntry.When;
+import io.redtier.runtime.document.values.Durations;
+import io.redtier.runtime.document.values.LimitArithmetic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

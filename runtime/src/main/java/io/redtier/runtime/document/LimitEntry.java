@@ -1,6 +1,7 @@
 package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.redtier.runtime.document.CacheEntry.Storage;
+import io.redtier.runtime.document.values.Sizes;
 
 /**
  * Marks a cache that stores no new values, because its namespace exceeds its memory budget. Cached values are still

@@ -1,6 +1,6 @@
 package io.redtier.runtime.invalidation;
 
-import io.redtier.runtime.CacheSteps;
+import io.redtier.runtime.proxy.CacheSteps;
 
 /** A marker that invalidates other values by getting a version that it never had before. */
 public interface VersionMarker<T> extends CacheSteps.Marker {

@@ -11,7 +11,6 @@ import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -73,11 +72,6 @@ public final class AsyncScriptedRateLimiter implements AsyncRateLimiter {
     @Override
     public Optional<AdmittedRequest> track(Decision decision) {
         return limiter.track(decision);
-    }
-
-    @Override
-    public Set<String> costHeaders() {
-        return limiter.costHeaders();
     }
 
     /** Verifies a token that is not cached on another thread, because the caller may be an event loop. */

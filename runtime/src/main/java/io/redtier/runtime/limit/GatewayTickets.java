@@ -1,10 +1,10 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.GatewayEntry;
 import io.redtier.runtime.policy.ActivePolicy;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
@@ -34,7 +34,7 @@ final class GatewayTickets {
         this.redis = redis;
     }
 
-    /** Issues tickets, as {@link RateLimiter#issueTickets} describes. */
+    /** Issues tickets, as {@link ProxyRateLimiter#issueTickets} describes. */
     List<String> issue(ActivePolicy active, List<Decision> decisions) {
         GatewayEntry gateway =
                 active.document() == null ? null : active.document().gateway();

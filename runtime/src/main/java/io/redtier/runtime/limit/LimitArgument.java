@@ -1,7 +1,7 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.document.LimitArithmetic;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.values.LimitArithmetic;
 import java.nio.ByteBuffer;
 
 /** Encodes a limit and the cost of a request as an argument of {@code limits.lua}. Pure functions. */

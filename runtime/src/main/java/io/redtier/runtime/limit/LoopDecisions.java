@@ -1,16 +1,16 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RateLimiter;
-import io.redtier.runtime.StartedCheck;
 import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import io.redtier.runtime.redis.LoopCalls;
 import java.util.List;
 
 /**
  * Finishes checks on an event loop if one script call decides them. Tokens that are not verified yet, tickets of a gateway,
- * and limits in several slots or servers need {@link RateLimiter#finishChecks}.
+ * and limits in several slots or servers need {@link ProxyRateLimiter#finishChecks}.
  */
 public final class LoopDecisions {
     private LoopDecisions() {}
@@ -20,7 +20,7 @@ public final class LoopDecisions {
         /** The request is decided, by Redis or by the limits' {@code onRedisFailure}. */
         void decided(Decision decision);
 
-        /** Nothing was counted, so the check must be passed to {@link RateLimiter#finishChecks}. */
+        /** Nothing was counted, so the check must be passed to {@link ProxyRateLimiter#finishChecks}. */
         void notCounted();
 
         /** An internal error has occurred. The request may have been counted. */
@@ -28,9 +28,9 @@ public final class LoopDecisions {
     }
 
     /**
-     * Starts to finish a check that {@link RateLimiter#startCheck} has just returned without a decision. Does not block.
+     * Starts to finish a check that {@link ProxyRateLimiter#startCheck} has just returned without a decision. Does not block.
      *
-     * @return false if the check must be passed to {@link RateLimiter#finishChecks}; the listener is not called then
+     * @return false if the check must be passed to {@link ProxyRateLimiter#finishChecks}; the listener is not called then
      */
     public static boolean finish(LoopCalls redis, StartedCheck check, Listener listener) {
         if (!(check instanceof MatchedRequest matched)

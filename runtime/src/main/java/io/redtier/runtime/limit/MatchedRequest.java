@@ -3,9 +3,9 @@ package io.redtier.runtime.limit;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.policy.ActivePolicy;
+import io.redtier.runtime.proxy.StartedCheck;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.identity.Identity;
 import io.redtier.runtime.identity.TokenResult;

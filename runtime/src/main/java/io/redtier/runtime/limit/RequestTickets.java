@@ -1,8 +1,8 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.policy.ActivePolicy;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +27,7 @@ final class RequestTickets {
         if (active.limits().isEmpty() || active.document().gateway() != null) {
             return null;
         }
-        String id = request.header(RateLimiter.TICKET_HEADER);
+        String id = request.header(ProxyRateLimiter.TICKET_HEADER);
         return id.length() == ID_LENGTH && ID.matcher(id).matches() ? new RequestTickets(request, id) : null;
     }
 

@@ -4,9 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.LimitExplanation;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.LimitEntry;
@@ -16,6 +14,8 @@ import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RejectedKeys;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Finds the limits that apply to a request, and has the {@link LimitDecider} decide them. Thread-safe. */
-public final class ScriptedRateLimiter implements RateLimiter {
+public final class ScriptedRateLimiter implements ProxyRateLimiter {
     private static final Decision UNLIMITED = new Decision(true, false, List.of());
 
     private final PolicyStore policies;

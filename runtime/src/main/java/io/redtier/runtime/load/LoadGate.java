@@ -1,8 +1,8 @@
 package io.redtier.runtime.load;
 
 import io.redtier.runtime.LoadRejectedException;
-import io.redtier.runtime.document.Durations;
 import io.redtier.runtime.document.LoadLimit;
+import io.redtier.runtime.document.values.Durations;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import static io.redtier.runtime.redis.ScriptValues.bytes;
 import static io.redtier.runtime.redis.ScriptValues.isOne;
 
 import io.redtier.runtime.LockExplanation;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;

@@ -114,7 +114,7 @@ public final class AnnotatedCalls {
                         return CompletableFuture.<Void>failedFuture(failure);
                     }
                     return decision.allowed()
-                            ? redtier.traced().stage(turn(decision.delay()))
+                            ? redtier.internals().traced().stage(turn(decision.delay()))
                             : CompletableFuture.<Void>failedFuture(new RateLimitedException(decision));
                 })
                 .thenCompose(goesOn -> goesOn);
@@ -129,7 +129,7 @@ public final class AnnotatedCalls {
                         CompletableFuture.delayedExecutor(
                                 delay.toNanos(),
                                 TimeUnit.NANOSECONDS,
-                                redtier.appContext().on(TURNS)));
+                                redtier.internals().appContext().on(TURNS)));
     }
 
     /** Takes the lock without a thread; closing the handle does not wait either. */

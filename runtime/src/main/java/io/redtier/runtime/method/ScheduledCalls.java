@@ -54,7 +54,7 @@ public final class ScheduledCalls {
     }
 
     private Executor waiting() {
-        return redtier.appContext().on(WAITING);
+        return redtier.internals().appContext().on(WAITING);
     }
 
     private static Object emptyResult(Class<?> type) {
@@ -67,7 +67,7 @@ public final class ScheduledCalls {
     }
 
     private Optional<Run> begin(Locked lock, String key, Tick tick) {
-        return redtier.scheduledRuns().begin(lock.value(), key, tick);
+        return redtier.internals().scheduledRuns().begin(lock.value(), key, tick);
     }
 
     /** Begins a run without blocking; the result is empty if this instance skips the tick. */

@@ -3,7 +3,7 @@ package io.redtier.runtime.method;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.InvalidateTags;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;

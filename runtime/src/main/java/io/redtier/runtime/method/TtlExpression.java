@@ -2,7 +2,7 @@ package io.redtier.runtime.method;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.redtier.runtime.CacheTtl;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.time.DateTimeException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.LabeledCache;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.graph.AllowedClasses;
 import io.redtier.runtime.graph.ObjectGraphs;
 import io.redtier.runtime.trace.Tracing;

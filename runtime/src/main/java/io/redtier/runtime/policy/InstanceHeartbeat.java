@@ -1,8 +1,8 @@
 package io.redtier.runtime.policy;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;

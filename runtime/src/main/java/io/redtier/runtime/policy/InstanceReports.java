@@ -1,9 +1,9 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.contract.GatewayCalls;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Features;
-import io.redtier.runtime.document.GatewayCalls;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.List;
 import java.util.Map;

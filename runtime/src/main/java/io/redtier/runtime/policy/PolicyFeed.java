@@ -1,7 +1,7 @@
 package io.redtier.runtime.policy;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
 import io.redtier.runtime.recording.Recordings;

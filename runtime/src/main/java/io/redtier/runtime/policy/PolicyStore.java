@@ -2,8 +2,8 @@ package io.redtier.runtime.policy;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Health;
-import io.redtier.runtime.document.DocumentSignature;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.DocumentSignature;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;

@@ -3,7 +3,6 @@ package io.redtier.runtime.problem;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.GrpcRejection;
 import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RateLimitHeaders;

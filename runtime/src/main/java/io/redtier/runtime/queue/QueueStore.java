@@ -5,7 +5,7 @@ import static io.redtier.runtime.redis.ScriptValues.isOne;
 import static io.redtier.runtime.redis.ScriptValues.text;
 
 import io.redtier.runtime.QueueStats;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;

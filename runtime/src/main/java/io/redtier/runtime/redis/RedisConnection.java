@@ -2,10 +2,10 @@ package io.redtier.runtime.redis;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.contract.ZoneHint;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
-import io.redtier.runtime.document.ZoneHint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.redtier.runtime.tag;
 
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 
 /**
  * The tags of a cached value.

@@ -1,6 +1,6 @@
 package io.redtier.runtime.tag;
 
-import io.redtier.runtime.document.TagCalls.Position;
+import io.redtier.runtime.contract.TagCalls.Position;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -2,8 +2,8 @@ package io.redtier.runtime.tag;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.contract.TagCalls;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.TagCalls;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;

@@ -2,8 +2,8 @@ package io.redtier.runtime.tag;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.TagNames;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.policy.ActivePolicy;

@@ -1,11 +1,11 @@
 package io.redtier.runtime.trace;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.CacheExpiry;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.ProxyCache;
 import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -16,10 +16,10 @@ import java.util.function.Function;
  * @param views creates the same view as {@code cache}, whose tagger and expiry run in a caller's context; null if the view
  *     has neither
  */
-record TracedAsyncCache<T>(String name, AsyncCache<T> cache, Function<TraceSpan, AsyncCache<T>> views, Tracing tracing)
-        implements AsyncCache<T> {
+record TracedAsyncCache<T>(String name, ProxyCache<T> cache, Function<TraceSpan, ProxyCache<T>> views, Tracing tracing)
+        implements ProxyCache<T> {
 
-    private AsyncCache<T> viewOf(TraceSpan caller) {
+    private ProxyCache<T> viewOf(TraceSpan caller) {
         return views == null ? cache : views.apply(caller);
     }
 
@@ -67,7 +67,7 @@ record TracedAsyncCache<T>(String name, AsyncCache<T> cache, Function<TraceSpan,
     }
 
     @Override
-    public AsyncCache<T> tagged(String... tags) {
+    public ProxyCache<T> tagged(String... tags) {
         String[] fixed = tags.clone();
         return new TracedAsyncCache<>(
                 name,
@@ -77,15 +77,15 @@ record TracedAsyncCache<T>(String name, AsyncCache<T> cache, Function<TraceSpan,
     }
 
     @Override
-    public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
-        Function<TraceSpan, AsyncCache<T>> tagging = caller ->
+    public ProxyCache<T> taggedBy(CacheTagger<? super T> tagger) {
+        Function<TraceSpan, ProxyCache<T>> tagging = caller ->
                 viewOf(caller).taggedBy((key, value) -> TracedCalls.within(caller, () -> tagger.tags(key, value)));
         return new TracedAsyncCache<>(name, cache.taggedBy(tagger), tagging, tracing);
     }
 
     @Override
-    public AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
-        Function<TraceSpan, AsyncCache<T>> expiring = caller ->
+    public ProxyCache<T> withTtl(CacheExpiry<? super T> expiry) {
+        Function<TraceSpan, ProxyCache<T>> expiring = caller ->
                 viewOf(caller).withTtl((key, value) -> TracedCalls.within(caller, () -> expiry.ttl(key, value)));
         return new TracedAsyncCache<>(name, cache.withTtl(expiry), expiring, tracing);
     }

@@ -5,7 +5,6 @@ import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RequestAttributes;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -58,10 +57,5 @@ record TracedAsyncLimiter(AsyncRateLimiter limiter, TracedLimiter blocking, Trac
     @Override
     public Optional<AdmittedRequest> track(Decision decision) {
         return blocking.track(decision);
-    }
-
-    @Override
-    public Set<String> costHeaders() {
-        return limiter.costHeaders();
     }
 }

@@ -1,12 +1,12 @@
 package io.redtier.runtime.trace;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.DistributedSemaphore;
 import io.redtier.runtime.Lock;
-import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.proxy.ProxyCache;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import java.util.concurrent.CompletionStage;
 
 /** Adds tracing to the library's handles. Without tracing it returns each handle unchanged, so calls cost nothing more. */
@@ -20,7 +20,7 @@ public record TracedHandles(Tracing tracing) {
         return isOff() ? cache : new TracedCache<>(name, cache, tracing);
     }
 
-    public <T> AsyncCache<T> asyncCache(String name, AsyncCache<T> cache) {
+    public <T> ProxyCache<T> asyncCache(String name, ProxyCache<T> cache) {
         return isOff() ? cache : new TracedAsyncCache<>(name, cache, null, tracing);
     }
 
@@ -32,12 +32,12 @@ public record TracedHandles(Tracing tracing) {
         return isOff() ? lock : new TracedAsyncLock(name, lock, tracing);
     }
 
-    public RateLimiter limiter(RateLimiter limiter) {
+    public ProxyRateLimiter limiter(ProxyRateLimiter limiter) {
         return isOff() ? limiter : new TracedLimiter(limiter, tracing);
     }
 
     /** @param blocking tells which requests match a limit */
-    public AsyncRateLimiter asyncLimiter(AsyncRateLimiter limiter, RateLimiter blocking) {
+    public AsyncRateLimiter asyncLimiter(AsyncRateLimiter limiter, ProxyRateLimiter blocking) {
         return isOff() ? limiter : new TracedAsyncLimiter(limiter, new TracedLimiter(blocking, tracing), tracing);
     }
 

@@ -3,16 +3,16 @@ package io.redtier.runtime.trace;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.LimitExplanation;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Traces the decisions of a limiter. A batch of checks belongs to several requests, so it gets no span. */
-record TracedLimiter(RateLimiter limiter, Tracing tracing) implements RateLimiter {
+record TracedLimiter(ProxyRateLimiter limiter, Tracing tracing) implements ProxyRateLimiter {
 
     @Override
     public Decision check(RequestAttributes request) {
@@ -34,12 +34,12 @@ record TracedLimiter(RateLimiter limiter, Tracing tracing) implements RateLimite
     }
 
     @Override
-    public RateLimiter withPermits() {
+    public ProxyRateLimiter withPermits() {
         return new TracedLimiter(limiter.withPermits(), tracing);
     }
 
     @Override
-    public RateLimiter forPlan(String plan) {
+    public ProxyRateLimiter forPlan(String plan) {
         return new TracedLimiter(limiter.forPlan(plan), tracing);
     }
 
@@ -68,11 +68,6 @@ record TracedLimiter(RateLimiter limiter, Tracing tracing) implements RateLimite
         public CompletionStage<Void> finish() {
             return TracedCalls.inContext(tracing.current(), request.finish());
         }
-    }
-
-    @Override
-    public Optional<Decision> checkInMemory(RequestAttributes request) {
-        return limiter.checkInMemory(request);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.redtier.runtime.writebehind;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.CacheExpiry;
-import io.redtier.runtime.CacheSteps.Claim;
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.load.LoadContext;
+import io.redtier.runtime.proxy.CacheSteps.Claim;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -21,16 +21,16 @@ import java.util.function.Supplier;
  * Does what a {@link WriteBehindCache} does, for callers that hold no thread while they wait. Where changes are written
  * behind, looking for them and recording them holds a thread of the callbacks.
  */
-final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
+final class AsyncWriteBehindCache<T> implements ProxyCache<T> {
     private final WriteBehindCache<T> changes;
-    private final AsyncCache<T> values;
+    private final ProxyCache<T> values;
     private final PendingWrites<T> pendingWrites;
     private final AsyncOperations operations;
 
     /** @param values the cache */
     AsyncWriteBehindCache(
             WriteBehindCache<T> changes,
-            AsyncCache<T> values,
+            ProxyCache<T> values,
             PendingWrites<T> pendingWrites,
             AsyncOperations operations) {
         this.changes = changes;
@@ -95,17 +95,17 @@ final class AsyncWriteBehindCache<T> implements AsyncCache<T> {
     }
 
     @Override
-    public AsyncCache<T> tagged(String... tags) {
+    public ProxyCache<T> tagged(String... tags) {
         return changes.async(values.tagged(tags), operations);
     }
 
     @Override
-    public AsyncCache<T> taggedBy(CacheTagger<? super T> tagger) {
+    public ProxyCache<T> taggedBy(CacheTagger<? super T> tagger) {
         return changes.async(values.taggedBy(tagger), operations);
     }
 
     @Override
-    public AsyncCache<T> withTtl(CacheExpiry<? super T> expiry) {
+    public ProxyCache<T> withTtl(CacheExpiry<? super T> expiry) {
         return changes.async(values.withTtl(expiry), operations);
     }
 

@@ -2,7 +2,7 @@ package io.redtier.runtime.writebehind;
 
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.json.UnreadableData;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;

@@ -1,6 +1,5 @@
 package io.redtier.runtime.writebehind;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExpiry;
@@ -13,6 +12,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUpKeys;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
      *
      * @param asyncValues that of the cache
      */
-    public AsyncCache<T> async(AsyncCache<T> asyncValues, AsyncOperations operations) {
+    public ProxyCache<T> async(ProxyCache<T> asyncValues, AsyncOperations operations) {
         return new AsyncWriteBehindCache<>(this, asyncValues, pendingWrites, operations);
     }
 

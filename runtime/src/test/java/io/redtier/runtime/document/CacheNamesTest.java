@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.contract.KeySchema;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

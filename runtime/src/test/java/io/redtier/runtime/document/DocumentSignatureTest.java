@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.contract.DocumentSignature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;

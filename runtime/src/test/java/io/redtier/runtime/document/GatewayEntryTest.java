@@ -3,6 +3,8 @@ package io.redtier.runtime.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.contract.GatewayCalls;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.RouteEntry.Match;
 import io.redtier.runtime.document.RouteEntry.MatchType;
 import io.redtier.runtime.document.RouteEntry.ValueMatch;

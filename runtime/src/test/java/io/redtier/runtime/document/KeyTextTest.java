@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.contract.KeySchema;
 import java.nio.charset.StandardCharsets;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;

@@ -4,6 +4,7 @@ import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.contract.InstanceReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;

@@ -3,6 +3,10 @@ package io.redtier.runtime.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.contract.KeySchema;
+import io.redtier.runtime.document.values.Durations;
+import io.redtier.runtime.document.values.LimitArithmetic;
+import io.redtier.runtime.document.values.Sizes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

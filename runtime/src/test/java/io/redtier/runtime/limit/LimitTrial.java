@@ -2,10 +2,10 @@ package io.redtier.runtime.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.LimitArithmetic;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Mode;
+import io.redtier.runtime.document.values.LimitArithmetic;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.redis.ScriptMerge;
 import java.io.IOException;

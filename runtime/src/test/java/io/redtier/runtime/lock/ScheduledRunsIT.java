@@ -71,7 +71,7 @@ class ScheduledRunsIT {
     }
 
     private static boolean runs(Redtier redtier, Tick tick) {
-        Optional<ScheduledRuns.Run> run = redtier.scheduledRuns().begin("report", "-", tick);
+        Optional<ScheduledRuns.Run> run = redtier.internals().scheduledRuns().begin("report", "-", tick);
         run.ifPresent(ScheduledRuns.Run::end);
         return run.isPresent();
     }

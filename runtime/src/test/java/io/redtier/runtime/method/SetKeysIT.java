@@ -165,7 +165,8 @@ class SetKeysIT {
         run.end();
         assertThat(held()).isEmpty();
         assertThat(others.scheduled().beginLater(NOW, OTHER, tick).join()).isEmpty();
-        assertThat(there.scheduledRuns().begin("now", "(ann,bob,eve)", tick)).isEmpty();
+        assertThat(there.internals().scheduledRuns().begin("now", "(ann,bob,eve)", tick))
+                .isEmpty();
     }
 
     @Test

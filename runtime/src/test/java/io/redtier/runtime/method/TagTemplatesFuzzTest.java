@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

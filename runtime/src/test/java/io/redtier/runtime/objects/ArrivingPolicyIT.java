@@ -127,7 +127,7 @@ class ArrivingPolicyIT {
     @Test
     void thePlainLibraryAloneNeverPurges() {
         library(late).invalidate("2");
-        late.redtier().cacheSteps("products", String.class);
+        late.redtier().internals().cacheSteps("products", String.class);
         late.redtier().invalidateTags(List.of("tag"));
         assertThat(keepsValuesOnArrival(TAGGED)).isTrue();
     }

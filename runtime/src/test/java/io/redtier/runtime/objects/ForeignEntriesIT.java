@@ -209,11 +209,12 @@ class ForeignEntriesIT {
                 Instance before = start(Instance.SIGNING_KEY);
                 Instance after = start(Instance.SIGNING_KEY)) {
             Class<?> old = first.loadClass("Account");
-            ObjectCache written = before.redtier().objectCaches().get("products", old, first);
+            ObjectCache written = before.redtier().internals().objectCaches().get("products", old, first);
             written.preparePut("1", old.getConstructor().newInstance()).run();
 
             assertThat(written.find("1")).isNotNull();
             assertThat(after.redtier()
+                            .internals()
                             .objectCaches()
                             .get("products", second.loadClass("Account"), second)
                             .find("1"))

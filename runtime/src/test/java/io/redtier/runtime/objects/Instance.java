@@ -19,7 +19,7 @@ record Instance(Redtier redtier, MeterRegistry meters) implements AutoCloseable 
         MeterRegistry meters = new SimpleMeterRegistry();
         Redtier redtier = Instances.patient()
                 .document(Documents.cacheDocument(redis.address(), policy))
-                .objectCaches(new ObjectCacheSettings(signingKey, null, 0))
+                .internal(internal -> internal.objectCaches = new ObjectCacheSettings(signingKey, null, 0))
                 .meterRegistry(meters)
                 .build();
         Instances.awaitConnected(redtier);
@@ -27,7 +27,7 @@ record Instance(Redtier redtier, MeterRegistry meters) implements AutoCloseable 
     }
 
     ObjectCache cache(Type type) {
-        return redtier.objectCaches().get("products", type, Instance.class.getClassLoader());
+        return redtier.internals().objectCaches().get("products", type, Instance.class.getClassLoader());
     }
 
     double calls(String result) {

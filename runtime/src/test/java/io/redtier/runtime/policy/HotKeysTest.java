@@ -3,8 +3,8 @@ package io.redtier.runtime.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.InstanceReport.CacheCounts;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.InstanceReport.CacheCounts;
-import io.redtier.runtime.document.InstanceReport.LimitCounts;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
+import io.redtier.runtime.contract.InstanceReport.LimitCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.redtier.runtime.JobEvent;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import java.nio.charset.StandardCharsets;
 
 /**

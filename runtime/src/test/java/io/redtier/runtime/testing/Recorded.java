@@ -2,7 +2,7 @@ package io.redtier.runtime.testing;
 
 import static io.redtier.testredis.Waits.eventually;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import io.redtier.runtime.recording.format.Upload;

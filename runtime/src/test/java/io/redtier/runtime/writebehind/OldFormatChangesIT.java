@@ -10,7 +10,7 @@ import io.redtier.runtime.Listening;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.WriteBehind.DeadChange;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.testing.FirstFormatPartition;
 import io.redtier.runtime.testing.OneRedis;
 import java.util.List;

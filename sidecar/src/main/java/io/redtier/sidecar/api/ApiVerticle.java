@@ -136,7 +136,8 @@ public final class ApiVerticle extends AbstractVerticle {
     }
 
     private void handle(HttpServerRequest request) {
-        Call call = new Call(request, context, workers, redtier.traced().tracing());
+        Call call =
+                new Call(request, context, workers, redtier.internals().traced().tracing());
         if (call.hasHungUp() || !call.channel().isWritable()) {
             // Responses to pipelined requests would pile up.
             call.abort();
@@ -185,7 +186,8 @@ public final class ApiVerticle extends AbstractVerticle {
 
     private void rejectMalformed(HttpServerRequest request) {
         Throwable cause = request.decoderResult().cause();
-        Call call = new Call(request, context, workers, redtier.traced().tracing());
+        Call call =
+                new Call(request, context, workers, redtier.internals().traced().tracing());
         closeAfter(call);
         call.fail(ApiException.badRequest(
                 cause instanceof TooLongHttpLineException || cause instanceof TooLongHttpHeaderException

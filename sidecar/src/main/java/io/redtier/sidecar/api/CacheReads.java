@@ -4,11 +4,6 @@ import static io.redtier.sidecar.api.ReadAnswers.LARGE;
 import static io.redtier.sidecar.api.ReadAnswers.answer;
 
 import io.micrometer.core.instrument.Counter;
-import io.redtier.runtime.AsyncCache;
-import io.redtier.runtime.CacheSteps;
-import io.redtier.runtime.CacheSteps.Claim;
-import io.redtier.runtime.CacheSteps.Found;
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.RedisUnavailableException;
@@ -16,6 +11,11 @@ import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.cache.UnpackLimit;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.CacheSteps.Claim;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.CacheSteps.Read;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.sidecar.http.RequestBatcher;
 import io.redtier.sidecar.memory.KnownSizes;
 import io.vertx.core.Future;
@@ -222,7 +222,7 @@ final class CacheReads {
             call.finish();
             return;
         }
-        AsyncCache<RawJson> cache = handles.cache(call.name());
+        ProxyCache<RawJson> cache = handles.cache(call.name());
         misses.takeFor(call);
         ValueMemory memory = new ValueMemory(budget, call);
         IntFunction<Future<Claim<RawJson>>> again =

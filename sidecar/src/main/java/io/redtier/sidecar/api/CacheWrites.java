@@ -1,12 +1,12 @@
 package io.redtier.sidecar.api;
 
 import io.redtier.runtime.AsyncCache;
-import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.proxy.CacheLease;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

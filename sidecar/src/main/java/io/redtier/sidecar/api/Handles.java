@@ -1,6 +1,5 @@
 package io.redtier.sidecar.api;
 
-import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
 import io.redtier.runtime.RawJson;
@@ -10,6 +9,7 @@ import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.cache.UnpackLimit;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.KeyLength;
 import java.util.HashMap;
@@ -54,19 +54,20 @@ final class Handles {
         return redtier.asyncLimiter();
     }
 
-    AsyncCache<RawJson> cache(String name) {
+    ProxyCache<RawJson> cache(String name) {
         cachePolicy(name);
-        return redtier.asyncCache(name, RawJson.class);
+        return redtier.internals().asyncCache(name, RawJson.class);
     }
 
     /** Returns a cache that decompresses values of up to this size. */
-    AsyncCache<RawJson> cache(String name, int unpackedBytes) {
+    ProxyCache<RawJson> cache(String name, int unpackedBytes) {
         cachePolicy(name);
-        return redtier.asyncCache(name, RawJson.class, UnpackLimit.of(unpackedBytes));
+        return redtier.internals().asyncCache(name, RawJson.class, UnpackLimit.of(unpackedBytes));
     }
 
     PolicySteps<RawJson> steps(String name) {
-        return steps.computeIfAbsent(name, known -> (PolicySteps<RawJson>) redtier.cacheSteps(known, RawJson.class));
+        return steps.computeIfAbsent(
+                name, known -> (PolicySteps<RawJson>) redtier.internals().cacheSteps(known, RawJson.class));
     }
 
     /** Returns the policy of the cache whose key a call names, and checks that key. */
@@ -94,7 +95,7 @@ final class Handles {
     private CacheEntry cachePolicy(String name) {
         Map<String, CacheEntry> caches = document().caches();
         if (!caches.containsKey(name)) {
-            redtier.reportUndeclaredCache(name);
+            redtier.internals().reportUndeclaredCache(name);
         }
         return entry("cache", name, caches);
     }

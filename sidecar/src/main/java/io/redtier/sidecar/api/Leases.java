@@ -1,9 +1,9 @@
 package io.redtier.sidecar.api;
 
-import io.redtier.runtime.CacheLease;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

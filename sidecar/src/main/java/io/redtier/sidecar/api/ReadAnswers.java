@@ -1,8 +1,8 @@
 package io.redtier.sidecar.api;
 
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
+import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

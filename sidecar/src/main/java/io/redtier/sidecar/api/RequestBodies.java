@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

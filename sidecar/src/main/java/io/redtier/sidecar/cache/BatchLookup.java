@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
@@ -8,6 +7,7 @@ import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.problem.ProblemDocument;
+import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.http.HttpServerRequest;

@@ -47,7 +47,7 @@ public final class CacheRules {
                             name,
                             policy,
                             document.limits().values(),
-                            connected.cacheSteps(name, ResponseCacheEntry.class)));
+                            connected.internals().cacheSteps(name, ResponseCacheEntry.class)));
                 }
             });
         }

@@ -2,13 +2,13 @@ package io.redtier.sidecar.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.redtier.runtime.CacheSteps.Found;
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.invalidation.VersionMarker.Role;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.redtier.sidecar.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.redtier.runtime.CacheLease;
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.load.LeaseAnswer;
+import io.redtier.runtime.proxy.CacheLease;
+import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.sidecar.cache.ResponseCacheEntry.VaryPointer;
 import java.time.Duration;
 import java.util.Collections;

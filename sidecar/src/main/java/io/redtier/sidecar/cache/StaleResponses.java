@@ -1,8 +1,8 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.CacheSteps.Found;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.load.CacheLoads;
+import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.vertx.core.Future;
 

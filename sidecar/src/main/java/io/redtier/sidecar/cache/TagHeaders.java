@@ -1,6 +1,6 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CacheAction;
-import io.redtier.runtime.document.TagNames;
+import io.redtier.runtime.contract.TagNames;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package io.redtier.sidecar.check;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.redtier.runtime.document.GatewayCalls;
+import io.redtier.runtime.contract.GatewayCalls;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;

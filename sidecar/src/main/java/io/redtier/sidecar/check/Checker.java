@@ -3,9 +3,9 @@ package io.redtier.sidecar.check;
 import io.redtier.httprules.request.RequestTarget;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import io.redtier.sidecar.check.CallStatistics.Result;
 import io.redtier.sidecar.http.Problem;
 import io.redtier.sidecar.http.RequestBatcher;
@@ -35,7 +35,7 @@ public final class Checker {
 
     private final Vertx vertx;
     private final WorkerExecutor workers;
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final Supplier<ActiveRoutes> routes;
     private final CallStatistics statistics;
     private final CheckBudget budget;
@@ -49,7 +49,7 @@ public final class Checker {
     public Checker(
             Vertx vertx,
             WorkerExecutor workers,
-            RateLimiter limiter,
+            ProxyRateLimiter limiter,
             Supplier<ActiveRoutes> routes,
             CallStatistics statistics,
             CheckBudget budget,

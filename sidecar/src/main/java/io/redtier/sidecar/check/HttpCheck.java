@@ -1,7 +1,7 @@
 package io.redtier.sidecar.check;
 
 import io.netty.handler.codec.TooLongFrameException;
-import io.redtier.runtime.GrpcRejection;
+import io.redtier.runtime.problem.GrpcRejection;
 import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;

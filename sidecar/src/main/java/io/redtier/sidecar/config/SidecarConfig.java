@@ -1,7 +1,7 @@
 package io.redtier.sidecar.config;
 
-import io.redtier.runtime.document.Durations;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -31,7 +31,7 @@ public final class Deliveries {
                 app,
                 new DeliveryTimeouts(System::nanoTime),
                 new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory, hasProxy)),
-                redtier.traced().tracing(),
+                redtier.internals().traced().tracing(),
                 Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
         config.jobQueues().forEach(name -> workers.put(name, new QueueWorker(name, config, redtier, endpoint)));
     }

@@ -2,7 +2,7 @@ package io.redtier.sidecar.delivery;
 
 import io.redtier.runtime.Job;
 import io.redtier.runtime.JobLostException;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.runtime.queue.RunningJob;
 import io.redtier.sidecar.delivery.AppClient.Reply;
 import io.vertx.core.buffer.Buffer;

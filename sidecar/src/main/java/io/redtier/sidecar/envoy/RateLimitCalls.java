@@ -1,7 +1,7 @@
 package io.redtier.sidecar.envoy;
 
 import com.google.protobuf.ByteString;
-import io.redtier.runtime.GrpcRejection;
+import io.redtier.runtime.problem.GrpcRejection;
 import io.redtier.sidecar.check.CallStatistics;
 import io.redtier.sidecar.check.CheckedRequest;
 import io.redtier.sidecar.check.Checker;

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.problem.ProblemDocument;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.sidecar.check.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,7 +114,7 @@ final class RateLimitMessages {
             }
             if (verdict.isAllowed()) {
                 if (verdict.hasTicket()) {
-                    writeHeader(out, REQUEST_HEADERS, RateLimiter.TICKET_HEADER, verdict.ticket());
+                    writeHeader(out, REQUEST_HEADERS, ProxyRateLimiter.TICKET_HEADER, verdict.ticket());
                 }
             } else if (grpcClient) {
                 // Envoy sends the body of a local reply to a gRPC client as grpc-message.

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.http;
 
-import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,8 +11,8 @@ import java.util.List;
 public final class Forwarding {
     public static final CharSequence FORWARDED_FOR = HttpHeaders.createOptimized("X-Forwarded-For");
     private static final CharSequence FORWARDED_PROTO = HttpHeaders.createOptimized("X-Forwarded-Proto");
-    /** See {@link RateLimiter#TICKET_HEADER}. */
-    public static final CharSequence TICKET = HttpHeaders.createOptimized(RateLimiter.TICKET_HEADER);
+    /** See {@link ProxyRateLimiter#TICKET_HEADER}. */
+    public static final CharSequence TICKET = HttpHeaders.createOptimized(ProxyRateLimiter.TICKET_HEADER);
 
     private static final CharSequence PROXY_CONNECTION = HttpHeaders.createOptimized("Proxy-Connection");
 

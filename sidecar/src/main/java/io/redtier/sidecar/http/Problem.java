@@ -1,7 +1,7 @@
 package io.redtier.sidecar.http;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.GrpcRejection;
+import io.redtier.runtime.problem.GrpcRejection;
 import io.redtier.runtime.problem.ProblemDocument;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,7 +1,7 @@
 package io.redtier.sidecar.proxy;
 
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.policy.UntrustedProxies;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
@@ -40,7 +40,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private static final int SHARED_FREE_PORT = -1;
 
     private final SidecarConfig config;
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final ResponseCache caching;
     private final WorkerExecutor workers;
     private final InFlightRequests inFlightRequests;
@@ -54,7 +54,7 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     public ProxyVerticle(
             SidecarConfig config,
-            RateLimiter limiter,
+            ProxyRateLimiter limiter,
             ResponseCache caching,
             WorkerExecutor workers,
             InFlightRequests inFlightRequests,

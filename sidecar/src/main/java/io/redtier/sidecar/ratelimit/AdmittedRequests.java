@@ -4,7 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.sidecar.http.ResponseListener;
 import io.redtier.sidecar.internals.Channels;
 import io.vertx.core.MultiMap;
@@ -17,10 +17,10 @@ import java.util.List;
  * ends, and keeps cost headers from clients. For one event loop.
  */
 public final class AdmittedRequests implements ResponseListener {
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final IdentityHashMap<HttpServerRequest, AdmittedRequest> open = new IdentityHashMap<>();
 
-    public AdmittedRequests(RateLimiter limiter) {
+    public AdmittedRequests(ProxyRateLimiter limiter) {
         this.limiter = limiter;
     }
 

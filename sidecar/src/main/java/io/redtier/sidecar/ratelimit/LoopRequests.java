@@ -2,8 +2,8 @@ package io.redtier.sidecar.ratelimit;
 
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
 import io.redtier.runtime.limit.LoopDecisions;
+import io.redtier.runtime.proxy.StartedCheck;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.vertx.core.http.HttpServerRequest;

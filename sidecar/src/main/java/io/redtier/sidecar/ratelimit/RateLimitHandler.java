@@ -3,9 +3,9 @@ package io.redtier.sidecar.ratelimit;
 import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.RequestAttributes;
-import io.redtier.runtime.StartedCheck;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
+import io.redtier.runtime.proxy.StartedCheck;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.BatchedHandler;
@@ -40,7 +40,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
 
     private final Vertx vertx;
     private final LoopCalls redis;
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final AdmittedRequests admitted;
     private final TicketRefunds refunds;
     private final ClientAddress clientAddress;
@@ -56,7 +56,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             Vertx vertx,
             WorkerExecutor workers,
             LoopCalls redis,
-            RateLimiter limiter,
+            ProxyRateLimiter limiter,
             AdmittedRequests admitted,
             TicketRefunds refunds,
             ClientAddress clientAddress,

@@ -1,7 +1,7 @@
 package io.redtier.sidecar.ratelimit;
 
 import io.redtier.httprules.request.Requests;
-import io.redtier.runtime.RateLimiter;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.sidecar.http.Forwarding;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.Semaphore;
@@ -11,10 +11,10 @@ public final class TicketRefunds {
     /** The sidecar also rejects requests for lack of memory, so their refunds must not pile up. */
     private static final int MAX_PENDING = 512;
 
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final Semaphore pending = new Semaphore(MAX_PENDING);
 
-    public TicketRefunds(RateLimiter limiter) {
+    public TicketRefunds(ProxyRateLimiter limiter) {
         this.limiter = limiter;
     }
 

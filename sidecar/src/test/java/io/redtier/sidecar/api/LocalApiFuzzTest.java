@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.redtier.runtime.NewJob;
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.httprules.cache.Credentials;
 import io.redtier.httprules.cache.RequestCacheControl;
-import io.redtier.runtime.CacheSteps;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;
+import io.redtier.runtime.proxy.CacheSteps;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;

@@ -2,11 +2,11 @@ package io.redtier.sidecar.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.CacheSteps;
-import io.redtier.runtime.CacheSteps.Found;
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.httprules.cache.Credentials;
 import io.redtier.httprules.cache.RequestCacheControl;
-import io.redtier.runtime.CacheSteps;
-import io.redtier.runtime.CacheSteps.Found;
-import io.redtier.runtime.CacheSteps.Read;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;
+import io.redtier.runtime.proxy.CacheSteps;
+import io.redtier.runtime.proxy.CacheSteps.Found;
+import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.vertx.core.MultiMap;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.redtier.sidecar.jobs;
 
 import static io.redtier.testredis.Waits.eventually;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.sidecar.Main;
 import io.redtier.sidecar.recovery.ControlledRedis;
 import io.redtier.testredis.ReservedPorts;

@@ -14,7 +14,7 @@ public final class BuilderSettings {
     public static Redtier.Builder apply(Redtier.Builder builder, BeanFactory beans) {
         beans.getBeanProvider(MeterRegistry.class).ifAvailable(builder::meterRegistry);
         beans.getBeanProvider(RedtierCacheProperties.class)
-                .ifAvailable(caches -> builder.objectCaches(caches.settings()));
+                .ifAvailable(caches -> builder.internal(internal -> internal.objectCaches = caches.settings()));
         beans.getBeanProvider(RedtierBuilderCustomizer.class)
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));

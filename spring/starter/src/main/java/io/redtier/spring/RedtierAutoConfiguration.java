@@ -1,6 +1,7 @@
 package io.redtier.spring;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.spring.declared.PolicyProperties;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

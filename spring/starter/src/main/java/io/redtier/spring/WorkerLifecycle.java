@@ -1,6 +1,7 @@
 package io.redtier.spring;
 
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.client.Internals;
 import io.redtier.runtime.client.WorkerRegistry;
 import java.util.List;
 import java.util.Objects;
@@ -28,9 +29,10 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
     @Override
     public void start() {
         registries = context.getBeansOfType(Redtier.class, false, false).values().stream()
-                .map(Redtier::workerRegistry)
+                .map(Redtier::internals)
                 // A mock has none.
                 .filter(Objects::nonNull)
+                .map(Internals::workerRegistry)
                 .toList();
         if (context.getEnvironment().getProperty("spring.main.keep-alive", Boolean.class, true)) {
             registries.forEach(WorkerRegistry::keepJvmAlive);

@@ -165,6 +165,7 @@ class TracingIT {
             ObservationRegistry observations = app.getBean(ObservationRegistry.class);
             CompletableFuture<String> row = new CompletableFuture<>();
             CompletableFuture<String> seen = app.getBean(Redtier.class)
+                    .internals()
                     .traced()
                     .stage(row)
                     .thenApply(value -> {

@@ -4,8 +4,8 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.OneRedis;
 import java.net.URI;

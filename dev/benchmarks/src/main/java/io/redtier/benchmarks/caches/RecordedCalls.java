@@ -13,7 +13,7 @@ import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.Report;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;

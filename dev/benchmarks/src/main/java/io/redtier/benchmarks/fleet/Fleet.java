@@ -3,7 +3,7 @@ package io.redtier.benchmarks.fleet;
 import io.redtier.benchmarks.Pause;
 import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.fleet.InstanceHost.Order;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redtier.benchmarks.operator.OperatorProcess;
 import io.redtier.devcluster.network.HostsFile;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import io.redtier.runtime.policy.PolicyFile;
 import io.redtier.runtime.tls.NodeSocketFactory;

@@ -39,14 +39,14 @@ final class DocumentNames {
         try (Redtier small = redtier(few);
                 Redtier large = redtier(many)) {
             Contest searches = new Contest("limits of a request", 1)
-                    .with(TENTH, i -> small.limiter().isLimited(request(i % (NAMES / 10))))
-                    .with(FULL, i -> large.limiter().isLimited(request(i)))
+                    .with(TENTH, i -> small.internals().limiter().isLimited(request(i % (NAMES / 10))))
+                    .with(FULL, i -> large.internals().limiter().isLimited(request(i)))
                     .run(effort);
             found.accept(Growth.time(SIZE, "finding a request's limits", searches, 1, 1));
             // Tells more steps from a processor's cache that holds a tenth of the names and not all.
             Contest same = new Contest("limits of the same requests", 1)
-                    .with(TENTH, i -> small.limiter().isLimited(request(i % (NAMES / 10))))
-                    .with(FULL, i -> large.limiter().isLimited(request(i % (NAMES / 10))))
+                    .with(TENTH, i -> small.internals().limiter().isLimited(request(i % (NAMES / 10))))
+                    .with(FULL, i -> large.internals().limiter().isLimited(request(i % (NAMES / 10))))
                     .run(effort);
             found.accept(Growth.time(SIZE, "the same for the same 1000 paths", same, 1, 1));
         }

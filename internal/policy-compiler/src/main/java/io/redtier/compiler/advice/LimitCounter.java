@@ -1,8 +1,8 @@
 package io.redtier.compiler.advice;
 
-import io.redtier.runtime.document.LimitArithmetic;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.document.values.LimitArithmetic;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -2,11 +2,11 @@ package io.redtier.compiler.advice;
 
 import io.redtier.crds.policy.LimitAdvice;
 import io.redtier.crds.policy.RatePrediction;
-import io.redtier.runtime.document.Durations;
-import io.redtier.runtime.document.LimitArithmetic;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
+import io.redtier.runtime.document.values.Durations;
+import io.redtier.runtime.document.values.LimitArithmetic;
 import io.redtier.runtime.recording.format.LimitSample;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.redtier.crds.policy.RatePrediction;
 import io.redtier.crds.policy.RecommendedChange;
 import io.redtier.crds.policy.TtlPrediction;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

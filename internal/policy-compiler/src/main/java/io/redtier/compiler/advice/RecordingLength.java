@@ -1,7 +1,7 @@
 package io.redtier.compiler.advice;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import java.time.Duration;
 import java.util.List;

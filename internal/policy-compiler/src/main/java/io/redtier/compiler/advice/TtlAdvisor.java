@@ -3,7 +3,7 @@ package io.redtier.compiler.advice;
 import io.redtier.crds.policy.CacheAdvice;
 import io.redtier.crds.policy.TtlPrediction;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.runtime.recording.format.CacheSample.Totals;
 import java.time.Duration;
 import java.util.ArrayList;

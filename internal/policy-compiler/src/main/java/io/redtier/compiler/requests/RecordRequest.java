@@ -1,6 +1,6 @@
 package io.redtier.compiler.requests;
 
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.redtier.compiler.rules;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.LinkedHashMap;
 import java.util.Map;

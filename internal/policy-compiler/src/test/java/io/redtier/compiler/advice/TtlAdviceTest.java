@@ -12,7 +12,7 @@ import io.redtier.crds.policy.CacheAdvice;
 import io.redtier.crds.policy.RecordingStatus;
 import io.redtier.crds.policy.TtlPrediction;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.document.QueueEntry;
-import io.redtier.runtime.document.Sizes;
+import io.redtier.runtime.document.values.Sizes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -4,7 +4,7 @@ import io.redtier.relay.api.RelayConfig.Login;
 import io.redtier.relay.api.RelayConfig.Source;
 import io.redtier.relay.api.RelayConfig.Tls;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import io.redtier.runtime.protocol.ErrorReplyException;
 import io.redtier.runtime.protocol.NodeAddress;
 import io.redtier.runtime.protocol.RespConnection;

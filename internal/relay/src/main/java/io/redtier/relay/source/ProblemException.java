@@ -2,7 +2,7 @@ package io.redtier.relay.source;
 
 import io.redtier.relay.api.RelayStatus.Problem;
 import io.redtier.relay.api.RelayStatus.Reason;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import io.redtier.runtime.protocol.ErrorReplyException;
 import io.redtier.runtime.protocol.NodeAddress;
 import java.io.IOException;

@@ -37,7 +37,7 @@ import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.TlsPolicy;
 import io.redtier.relay.api.RelayConfig;
-import io.redtier.runtime.document.AddressRule;
+import io.redtier.runtime.contract.AddressRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.status.EnforcementProgress;
 import io.redtier.operator.policy.watch.ReadyPods.Host;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.time.Duration;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
 import io.redtier.operator.policy.watch.ReadyPods;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 package io.redtier.operator.policy.instances;
 
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.ZoneHint;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.ZoneHint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

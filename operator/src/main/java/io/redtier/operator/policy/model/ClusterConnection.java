@@ -18,7 +18,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.RotationSpec;
 import io.redtier.operator.acl.PasswordRotation;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.redtier.operator.policy.model;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.PolicyId;
 import io.redtier.compiler.rules.Resolution.Decision;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;

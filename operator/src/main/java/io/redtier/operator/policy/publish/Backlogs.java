@@ -4,8 +4,8 @@ import static io.redtier.operator.policy.publish.QueueRedis.number;
 
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.operator.policy.redis.LuaCall;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.document.QueueEntry;
 import java.time.Instant;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.policy.model.ClusterObject;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.TenantAccess;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import java.util.List;
 import java.util.Map;

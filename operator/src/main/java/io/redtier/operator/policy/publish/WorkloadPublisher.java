@@ -29,7 +29,7 @@ import io.redtier.operator.policy.watch.RecentResults;
 import io.redtier.operator.policy.watch.TenantAccess;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.ServerRefusal;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;

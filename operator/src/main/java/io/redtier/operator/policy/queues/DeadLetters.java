@@ -8,7 +8,7 @@ import io.redtier.crds.policy.DeadLetterStatus;
 import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.operator.policy.publish.QueueRedis.UnavailableException;
 import io.redtier.operator.policy.redis.LuaCall;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.QueueEntry;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.redtier.operator.policy.recording;
 
 import io.redtier.compiler.advice.Traffic;
 import io.redtier.operator.policy.redis.LuaCall;
-import io.redtier.runtime.document.InstanceReport;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import io.redtier.runtime.recording.format.Upload;

@@ -3,7 +3,7 @@ package io.redtier.operator.policy.redis;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redtier.operator.PasswordEntry;
 import io.redtier.operator.acl.RandomPassword;
-import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.contract.DocumentSignature;
 import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.redtier.operator.policy.redis;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import io.redtier.compiler.rules.Generations.Published;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.policy.model.ClusterEndpoint;
 import io.redtier.operator.status.Brief;
-import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.contract.DocumentSignature;
 import io.redtier.runtime.document.InvalidDocumentException;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;

@@ -6,7 +6,7 @@ import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.UnusableNode;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.redtier.operator.policy.status;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.status.Brief;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import io.redtier.crds.conditions.PolicyConditions.IssuerKeysUnavailable;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.status.Brief;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.ClientsCountAsOne;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart.Source;

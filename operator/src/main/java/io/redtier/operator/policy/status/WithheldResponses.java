@@ -6,7 +6,7 @@ import io.redtier.crds.conditions.PolicyConditions.ResponsesNotCached;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.runtime.document.InstanceReport.CacheCounts;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

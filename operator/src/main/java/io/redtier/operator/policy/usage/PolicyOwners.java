@@ -10,7 +10,7 @@ import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
 import io.redtier.operator.usage.Owner.Part;
 import io.redtier.operator.usage.Owner.PolicyName;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

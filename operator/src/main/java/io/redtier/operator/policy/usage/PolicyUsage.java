@@ -13,7 +13,7 @@ import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.LatestUsage;
 import io.redtier.operator.usage.PolicyUsageStatuses;
-import io.redtier.runtime.document.Sizes;
+import io.redtier.runtime.document.values.Sizes;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;

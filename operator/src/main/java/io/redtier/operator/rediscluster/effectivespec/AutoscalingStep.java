@@ -29,7 +29,7 @@ import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.usage.LatestUsage;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,7 +4,7 @@ import io.redtier.crds.rediscluster.MaintenanceWindowSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.schedule.CronSchedule;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

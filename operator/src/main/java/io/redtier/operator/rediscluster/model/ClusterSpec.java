@@ -20,7 +20,7 @@ import io.redtier.operator.rediscluster.sentinel.TopologySpec;
 import io.redtier.operator.rediscluster.sharding.ShardsSpec;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.operator.rediscluster.sharding.SourceLayout;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.sharding.Slots;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -14,7 +14,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.Passwords;
-import io.redtier.runtime.document.Durations;
+import io.redtier.runtime.document.values.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

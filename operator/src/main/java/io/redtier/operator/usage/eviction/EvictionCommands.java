@@ -2,7 +2,7 @@ package io.redtier.operator.usage.eviction;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.runtime.protocol.SlotRange;

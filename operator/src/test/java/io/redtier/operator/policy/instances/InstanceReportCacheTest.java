@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.operator.policy.watch.ReadyPods.Host;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.compiler.advice.Traffic;
 import io.redtier.compiler.advice.Traffic.Evictions;
 import io.redtier.operator.policy.CurrentReports;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.recording.format.RecordingRequest;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.redtier.runtime.document.DocumentSignature;
+import io.redtier.runtime.contract.DocumentSignature;
 import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -17,7 +17,7 @@ import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

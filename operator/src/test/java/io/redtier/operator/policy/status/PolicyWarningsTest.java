@@ -10,7 +10,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;
 import java.util.List;

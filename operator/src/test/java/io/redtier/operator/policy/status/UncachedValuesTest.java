@@ -15,7 +15,7 @@ import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.operator.policy.model.ServiceHealth;
 import io.redtier.operator.status.Conditions;
-import io.redtier.runtime.document.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
 import java.time.Duration;

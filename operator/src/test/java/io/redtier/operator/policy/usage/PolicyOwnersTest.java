@@ -10,7 +10,7 @@ import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.RateLimitPolicy;
 import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

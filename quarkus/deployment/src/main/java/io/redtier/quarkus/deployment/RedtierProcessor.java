@@ -7,9 +7,9 @@ import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
-import io.redtier.quarkus.PolicyChanges;
-import io.redtier.quarkus.RedtierProducer;
-import io.redtier.quarkus.RedtierSettings;
+import io.redtier.quarkus.beans.PolicyChanges;
+import io.redtier.quarkus.beans.RedtierProducer;
+import io.redtier.quarkus.beans.RedtierSettings;
 import io.redtier.quarkus.context.SmallRyePropagation;
 
 /** Gives every application its {@link io.redtier.runtime.Redtier}. */

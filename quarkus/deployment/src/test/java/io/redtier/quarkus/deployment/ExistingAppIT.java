@@ -198,9 +198,9 @@ class ExistingAppIT {
     @Test
     void anUntrustedProxyWithSeveralClientsIsDetected() {
         given().header("X-Forwarded-For", "203.0.113.1").get("/quote").then().statusCode(200);
-        assertThat(redtier.untrustedProxies().addresses()).isEmpty();
+        assertThat(redtier.internals().untrustedProxies().addresses()).isEmpty();
         given().header("X-Forwarded-For", "203.0.113.2").get("/quote").then().statusCode(200);
-        assertThat(redtier.untrustedProxies().addresses()).hasSize(1);
+        assertThat(redtier.internals().untrustedProxies().addresses()).hasSize(1);
     }
 
     @Test

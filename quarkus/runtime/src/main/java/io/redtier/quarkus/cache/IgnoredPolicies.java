@@ -4,7 +4,7 @@ import io.quarkus.cache.CacheManager;
 import io.quarkus.cache.runtime.CacheBuildConfig;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;

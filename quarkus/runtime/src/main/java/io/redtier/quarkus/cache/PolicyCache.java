@@ -13,8 +13,8 @@ import io.redtier.runtime.CacheTags;
 import io.redtier.runtime.CacheTtl;
 import io.redtier.runtime.ContextPropagation;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.KeySchema;
 import io.redtier.runtime.key.KeyParts;
 import io.redtier.runtime.method.TagTemplates;
 import io.redtier.runtime.method.TtlExpression;
@@ -68,7 +68,7 @@ final class PolicyCache extends AbstractCache {
     }
 
     private ObjectCache objects(Type type) {
-        return redtier().objectCaches().get(name, type, loader);
+        return redtier().internals().objectCaches().get(name, type, loader);
     }
 
     private ObjectCache objects(String type) {

@@ -2,11 +2,11 @@ package io.redtier.quarkus.http;
 
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.policy.UntrustedProxies;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,7 +24,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /** Decides about HTTP requests by the limits of the policy document, which say themselves what they count. Thread-safe. */
 @ApplicationScoped
 public class RequestLimits {
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final boolean enabled;
     private final List<Network> proxies;
     private final UntrustedProxies untrusted;
@@ -39,8 +39,8 @@ public class RequestLimits {
             Redtier redtier,
             @ConfigProperty(name = "redtier.filter.enabled", defaultValue = "true") boolean enabled,
             @ConfigProperty(name = "redtier.filter.trusted-proxies") Optional<List<String>> proxies) {
-        this.limiter = redtier.limiter().withPermits();
-        this.untrusted = redtier.untrustedProxies();
+        this.limiter = redtier.internals().limiter().withPermits();
+        this.untrusted = redtier.internals().untrustedProxies();
         this.enabled = enabled;
         this.proxies = proxies.orElse(List.of()).stream().map(Network::parse).toList();
     }
@@ -48,7 +48,7 @@ public class RequestLimits {
     /** Has a wrong setting end the start rather than each request. */
     void start(@Observes StartupEvent event) {}
 
-    RateLimiter limiter() {
+    ProxyRateLimiter limiter() {
         return limiter;
     }
 

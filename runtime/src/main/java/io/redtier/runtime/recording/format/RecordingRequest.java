@@ -1,6 +1,6 @@
 package io.redtier.runtime.recording.format;
 
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -5,7 +5,7 @@ import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.spring.BuilderSettings;
-import io.redtier.spring.PolicyProperties;
+import io.redtier.spring.declared.PolicyProperties;
 import io.redtier.testkit.InMemoryRedtier;
 import io.redtier.testkit.PolicyManifests;
 import java.io.FileNotFoundException;

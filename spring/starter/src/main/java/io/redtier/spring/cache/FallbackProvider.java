@@ -1,7 +1,7 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.objects.PolicyPresence;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.util.Collection;
@@ -61,11 +61,11 @@ final class FallbackProvider implements SmartInitializingSingleton, DisposableBe
     }
 
     ProviderCache newCache(String name) {
-        PolicyPresence presence = redtier.objectCaches().presence(name);
+        PolicyPresence presence = redtier.internals().objectCaches().presence(name);
         ProviderCache cache = new ProviderCache(name, () -> find(name), presence, cleaner);
         Runnable follow = () -> {
             if (!presence.isDeclared()) {
-                redtier.reportUndeclaredCache(KeySchema.cacheName(name));
+                redtier.internals().reportUndeclaredCache(KeySchema.cacheName(name));
             }
             cache.cleanLater();
         };

@@ -1,7 +1,7 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

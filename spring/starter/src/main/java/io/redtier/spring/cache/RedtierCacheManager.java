@@ -1,7 +1,7 @@
 package io.redtier.spring.cache;
 
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.document.KeySchema;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.objects.ObjectCache;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -59,7 +59,7 @@ public final class RedtierCacheManager implements CacheManager {
     }
 
     ObjectCache objects(String name, Type type) {
-        return redtier.objectCaches().get(name, type, loader);
+        return redtier.internals().objectCaches().get(name, type, loader);
     }
 
     /** Returns the plain library's cache of the same name. */

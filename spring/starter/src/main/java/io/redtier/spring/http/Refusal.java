@@ -1,8 +1,8 @@
 package io.redtier.spring.http;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.GrpcRejection;
 import io.redtier.runtime.RateLimitHeaders;
+import io.redtier.runtime.problem.GrpcRejection;
 import io.redtier.runtime.problem.ProblemDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

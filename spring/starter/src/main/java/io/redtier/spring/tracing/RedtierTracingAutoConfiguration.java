@@ -27,7 +27,7 @@ public class RedtierTracingAutoConfiguration {
             Tracer tracer = tracers.getIfUnique();
             ObservationRegistry registry = registries.getIfUnique();
             if (tracer != null && !tracer.equals(Tracer.NOOP) && registry != null) {
-                builder.tracer(new ObservationTracing(registry, tracer));
+                builder.internal(internal -> internal.tracing = new ObservationTracing(registry, tracer));
             }
         };
     }

@@ -3,9 +3,9 @@ package io.redtier.spring.web;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RateLimitHeaders;
-import io.redtier.runtime.RateLimiter;
 import io.redtier.runtime.document.Network;
 import io.redtier.runtime.policy.UntrustedProxies;
+import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.spring.http.ClientRequest;
 import io.redtier.spring.http.ProbeEndpoints;
 import io.redtier.spring.http.Refusal;
@@ -35,7 +35,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
     private static final long MAX_WAIT_MILLIS = 500;
 
-    private final RateLimiter limiter;
+    private final ProxyRateLimiter limiter;
     private final List<Network> proxies;
     private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
@@ -43,7 +43,11 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
 
     /** @param proxies whose X-Forwarded-For is believed */
     RateLimitFilter(
-            RateLimiter limiter, List<Network> proxies, UntrustedProxies untrusted, ProbeEndpoints probes, int order) {
+            ProxyRateLimiter limiter,
+            List<Network> proxies,
+            UntrustedProxies untrusted,
+            ProbeEndpoints probes,
+            int order) {
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.untrusted = untrusted;

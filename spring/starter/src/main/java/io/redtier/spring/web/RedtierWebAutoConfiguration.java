@@ -28,9 +28,9 @@ public class RedtierWebAutoConfiguration {
     RateLimitFilter redtierRateLimitFilter(Redtier redtier, RedtierProperties properties, Environment environment) {
         RedtierProperties.Filter filter = properties.filter();
         return new RateLimitFilter(
-                redtier.limiter(),
+                redtier.internals().limiter(),
                 filter.trustedProxies().stream().map(Network::parse).toList(),
-                redtier.untrustedProxies(),
+                redtier.internals().untrustedProxies(),
                 ProbeEndpoints.ofServlet(environment),
                 filter.order());
     }

@@ -14,7 +14,9 @@ import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
@@ -32,6 +34,7 @@ import reactor.core.publisher.Mono;
 final class RateLimitWebFilter implements WebFilter, Ordered {
 
     private final AsyncRateLimiter limiter;
+    private final Supplier<Set<String>> costHeaders;
     private final List<Network> proxies;
     private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
@@ -40,11 +43,13 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
     /** @param proxies whose X-Forwarded-For is believed */
     RateLimitWebFilter(
             AsyncRateLimiter limiter,
+            Supplier<Set<String>> costHeaders,
             List<Network> proxies,
             UntrustedProxies untrusted,
             ProbeEndpoints probes,
             int order) {
         this.limiter = limiter.withPermits();
+        this.costHeaders = costHeaders;
         this.proxies = proxies;
         this.untrusted = untrusted;
         this.probes = probes;
@@ -94,7 +99,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
     }
 
     private void takeCosts(ServerHttpResponse response, Optional<AdmittedRequest> admitted) {
-        for (String name : limiter.costHeaders()) {
+        for (String name : costHeaders.get()) {
             response.beforeCommit(() -> Mono.fromRunnable(() -> {
                 List<String> costs = values(response.getHeaders(), name);
                 if (!costs.isEmpty()) {

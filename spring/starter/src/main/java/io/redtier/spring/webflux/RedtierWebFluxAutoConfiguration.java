@@ -30,8 +30,9 @@ public class RedtierWebFluxAutoConfiguration {
         RedtierProperties.Filter filter = properties.filter();
         return new RateLimitWebFilter(
                 redtier.asyncLimiter(),
+                redtier.internals().limiter()::costHeaders,
                 filter.trustedProxies().stream().map(Network::parse).toList(),
-                redtier.untrustedProxies(),
+                redtier.internals().untrustedProxies(),
                 ProbeEndpoints.ofWebFlux(environment),
                 filter.order());
     }

@@ -1,4 +1,4 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Set;

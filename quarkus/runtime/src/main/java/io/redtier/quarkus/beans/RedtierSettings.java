@@ -1,4 +1,4 @@
-package io.redtier.quarkus;
+package io.redtier.quarkus.beans;
 
 import io.redtier.runtime.Redtier;
 import jakarta.inject.Inject;

@@ -1,4 +1,4 @@
-package io.redtier.spring;
+package io.redtier.spring.declared;
 
 import io.redtier.runtime.declared.DeclaredPolicies;
 import java.util.ArrayList;
@@ -13,12 +13,12 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Collects the properties that declare policies, with the names of caches as they were written. Not for applications. */
+/** Collects the properties that declare policies, with the names of caches as they were written. */
 public final class PolicyProperties {
     private PolicyProperties() {}
 
     /** Returns them in ascending precedence, with their placeholders resolved. */
-    static Map<String, String> of(ConfigurableEnvironment environment) {
+    public static Map<String, String> of(ConfigurableEnvironment environment) {
         return collect(environment, property -> true);
     }
 

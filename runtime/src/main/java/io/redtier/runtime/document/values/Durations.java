@@ -1,4 +1,4 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.document.values;
 
 import java.time.Duration;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
+import io.redtier.runtime.protocol.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,7 +73,7 @@ public final class TagNames {
     public static long[] hashes(Collection<String> tags) {
         tags.forEach(TagNames::check);
         return tags.stream()
-                .map(tag -> PolicyDocuments.sha256(tag.getBytes(StandardCharsets.UTF_8)))
+                .map(Sha256::of)
                 .mapToLong(digest -> ByteBuffer.wrap(digest).getLong())
                 .distinct()
                 .toArray();

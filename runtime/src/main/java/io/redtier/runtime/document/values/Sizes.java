@@ -1,4 +1,4 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.document.values;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -66,7 +66,7 @@ public final class Sizes {
     }
 
     /** Writes bytes as a Kubernetes quantity. */
-    static final class Serializer extends StdSerializer<Long> {
+    public static final class Serializer extends StdSerializer<Long> {
         Serializer() {
             super(Long.class);
         }

@@ -1,8 +1,9 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.document.InstanceReport.CacheCounts;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
+import io.redtier.runtime.document.UnusableNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

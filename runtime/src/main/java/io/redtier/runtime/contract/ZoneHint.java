@@ -1,4 +1,4 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
 import java.util.List;
 import java.util.Optional;

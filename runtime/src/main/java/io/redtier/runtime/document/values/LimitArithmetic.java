@@ -1,4 +1,4 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.document.values;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -14,10 +14,10 @@ public final class LimitArithmetic {
     /**
      * The largest limit of a fixed window, which counts plain costs; half of the range as in {@link #largestAmount}.
      */
-    static final long LARGEST_COUNT = EXACT / 2;
+    public static final long LARGEST_COUNT = EXACT / 2;
 
     /** The largest limit of a sliding window log, which remembers every request. */
-    static final long LARGEST_LOG = 100_000;
+    public static final long LARGEST_LOG = 100_000;
 
     /** For each request that a sliding window log remembers, as MEMORY USAGE of Redis 7.0 tells, rounded up. */
     private static final int LOG_ENTRY_BYTES = 27;

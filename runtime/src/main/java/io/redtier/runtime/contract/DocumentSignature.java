@@ -1,5 +1,7 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
+import io.redtier.runtime.document.PolicyDocuments;
+import io.redtier.runtime.document.Workload;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

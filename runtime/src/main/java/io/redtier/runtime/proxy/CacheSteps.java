@@ -1,5 +1,8 @@
-package io.redtier.runtime;
+package io.redtier.runtime.proxy;
 
+import io.redtier.runtime.Cache;
+import io.redtier.runtime.Lookup;
+import io.redtier.runtime.RedisUnavailableException;
 import java.time.Duration;
 import java.util.List;
 

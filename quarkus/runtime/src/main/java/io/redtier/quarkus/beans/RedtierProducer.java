@@ -1,4 +1,4 @@
-package io.redtier.quarkus;
+package io.redtier.quarkus.beans;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,6 +9,7 @@ import io.redtier.quarkus.config.CacheSettings;
 import io.redtier.quarkus.config.PolicyProperties;
 import io.redtier.quarkus.context.SmallRyePropagation;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.client.Internals;
 import io.redtier.runtime.client.WorkerRegistry;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.trace.Tracing;
@@ -50,14 +51,14 @@ public class RedtierProducer {
                 .onPolicyChange(changes::changed)
                 .contextPropagation(propagation)
                 .applicationMapper(() -> mapper.isResolvable() ? mapper.get() : null)
-                .objectCaches(settingsOf(caches))
+                .internal(internal -> internal.objectCaches = settingsOf(caches))
                 .declaredPolicies(PolicyProperties.of(ConfigProvider.getConfig()));
         shutdownTimeout.ifPresent(builder::workerShutdownTimeout);
         if (meters.isResolvable()) {
             builder.meterRegistry(meters.get());
         }
         if (tracing.isResolvable()) {
-            builder.tracer(tracing.get());
+            builder.internal(internal -> internal.tracing = tracing.get());
         }
         return builder.build();
     }
@@ -71,8 +72,8 @@ public class RedtierProducer {
 
     /** Waits for running jobs after the application's observers, and before the beans that the jobs use are destroyed. */
     void stopWorkers(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ShutdownEvent event, Redtier redtier) {
-        // A mock has no registry.
-        Optional.ofNullable(redtier.workerRegistry()).ifPresent(WorkerRegistry::close);
+        // A mock has no internals.
+        Optional.ofNullable(redtier.internals()).map(Internals::workerRegistry).ifPresent(WorkerRegistry::close);
     }
 
     void close(@Disposes Redtier redtier) {

@@ -1,7 +1,8 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import io.redtier.runtime.document.Workload;
+import io.redtier.runtime.document.values.Names;
+import io.redtier.runtime.protocol.Sha256;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -31,7 +32,7 @@ public final class KeySchema {
 
     /** Returns whether a policy can declare a cache with this name. */
     public static boolean isCacheName(String name) {
-        return DocumentDecoder.NAME.matcher(name).matches();
+        return Names.NAME.matcher(name).matches();
     }
 
     /**
@@ -45,8 +46,7 @@ public final class KeySchema {
         String words = name.replaceAll("[^A-Za-z0-9]+", " ").strip();
         String stem =
                 words.substring(0, Math.min(words.length(), MAPPED_STEM_LENGTH)).strip();
-        String hash = HexFormat.of()
-                .formatHex(PolicyDocuments.sha256(name.getBytes(StandardCharsets.UTF_8)), 0, MAPPED_HASH_BYTES);
+        String hash = Sha256.hex(name, MAPPED_HASH_BYTES);
         return (stem.isEmpty() ? "cache" : stem.replace(' ', '-')) + "-" + hash;
     }
 

@@ -1,4 +1,4 @@
-package io.redtier.quarkus;
+package io.redtier.quarkus.beans;
 
 import io.redtier.runtime.document.PolicyDocument;
 import jakarta.enterprise.event.Event;

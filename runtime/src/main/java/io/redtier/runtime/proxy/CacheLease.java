@@ -1,5 +1,6 @@
-package io.redtier.runtime;
+package io.redtier.runtime.proxy;
 
+import io.redtier.runtime.Cache;
 import java.time.Duration;
 import java.util.Collection;
 

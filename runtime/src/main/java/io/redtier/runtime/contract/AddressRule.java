@@ -1,5 +1,6 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
+import io.redtier.runtime.document.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -1,10 +1,13 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.redtier.runtime.document.Features;
+import io.redtier.runtime.document.LoadLimit;
+import io.redtier.runtime.document.UnusableNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

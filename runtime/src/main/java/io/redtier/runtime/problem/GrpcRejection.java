@@ -1,5 +1,6 @@
-package io.redtier.runtime;
+package io.redtier.runtime.problem;
 
+import io.redtier.runtime.RateLimitProblem;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

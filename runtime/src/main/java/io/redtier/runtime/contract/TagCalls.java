@@ -1,5 +1,6 @@
-package io.redtier.runtime.document;
+package io.redtier.runtime.contract;
 
+import io.redtier.runtime.document.CacheEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
