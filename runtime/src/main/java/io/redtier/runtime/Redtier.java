@@ -363,7 +363,7 @@ public final class Redtier implements AutoCloseable {
 
         /**
          * Sets whether the {@link #applicationMapper} also writes jobs, their results and write-behind changes. The
-         * default is false, because versions before 1.3.0 and other consumers may not read that JSON. In Spring Boot
+         * default is false, because other consumers may not read that JSON. In Spring Boot
          * and Quarkus, the property is {@code redtier.payloads.write-with-application-mapper}.
          */
         public Builder writeWithApplicationMapper(boolean enabled) {
@@ -451,8 +451,8 @@ public final class Redtier implements AutoCloseable {
         }
 
         /**
-         * Sets whether queues and write-behind caches accept a value that loses data as JSON, as versions before 1.0.0
-         * did. The default is false, unless the system property {@code redtier.allowLossyPayloads} or
+         * Sets whether queues and write-behind caches accept a value that loses data as JSON.
+         * The default is false, unless the system property {@code redtier.allowLossyPayloads} or
          * REDTIER_ALLOW_LOSSY_PAYLOADS is true.
          */
         public Builder allowLossyPayloads(boolean allowed) {

@@ -40,13 +40,11 @@ public final class DegradedClients {
                         && ref.path("name").asText().equals(cluster.name()));
     }
 
-    /** The details have the whole text of a message that was too long for its condition. */
     private static Optional<Waiting> warning(JsonNode policy, ConditionType type) {
         String name = policy.path("kind").asText() + " "
                 + policy.at("/metadata/namespace").asText() + "/"
                 + policy.at("/metadata/name").asText();
-        return Stream.of("/status/details", "/status/conditions")
-                .flatMap(list -> StreamSupport.stream(policy.at(list).spliterator(), false))
+        return StreamSupport.stream(policy.at("/status/conditions").spliterator(), false)
                 .filter(entry -> entry.path("type").asText().equals(type.name()))
                 .map(entry -> new Waiting(
                         "", type.name(), name + ": " + entry.path("message").asText(), List.of()))

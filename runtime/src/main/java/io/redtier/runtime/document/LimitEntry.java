@@ -183,8 +183,7 @@ public record LimitEntry(
     public record ResponseCost(String header) {}
 
     /**
-     * Lets an instance reserve a batch of tokens for a busy subject, and decide in memory. Versions before 0.3.0 ignore
-     * the field and count each request, so it is none of the {@link Features}.
+     * Lets an instance reserve a batch of tokens for a busy subject, and decide in memory.
      *
      * @param percent the largest batch, in percent of what the subject has left; 1 to 25
      */

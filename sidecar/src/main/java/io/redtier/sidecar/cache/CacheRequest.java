@@ -114,7 +114,7 @@ public record CacheRequest(
         return cacheRule.name() + ' ' + baseKey;
     }
 
-    /** Returns the base keys that a write deletes. The key with the whole query is that of sidecars before 1.4.0. */
+    /** Returns the base keys that a write deletes. The key with the whole query is that of a redirect. */
     List<String> baseKeysOfWrite() {
         return Stream.of(
                         baseKey(cacheRule, target, null, headers),
