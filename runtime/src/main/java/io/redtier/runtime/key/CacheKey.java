@@ -1,6 +1,5 @@
 package io.redtier.runtime.key;
 
-import io.redtier.runtime.method.KeyText;
 import java.util.Arrays;
 import java.util.HexFormat;
 

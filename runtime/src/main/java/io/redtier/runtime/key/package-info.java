@@ -1,3 +1,3 @@
-/** Gives the keys of Spring and Quarkus caches an identity that is the same in every process. Internal. */
+/** Gives the keys of framework caches and annotated methods an identity that is the same in every process. */
 @org.jetbrains.annotations.ApiStatus.Internal
 package io.redtier.runtime.key;

@@ -8,6 +8,7 @@ import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.RateLimitedException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.key.KeyText;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.reflect.Method;
 import java.time.Duration;

@@ -1,6 +1,6 @@
-package io.redtier.runtime.method;
+package io.redtier.runtime.key;
 
-import io.redtier.runtime.method.KotlinValues.Accessors;
+import io.redtier.runtime.key.KotlinValues.Accessors;
 import io.redtier.runtime.protocol.Sha256;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ public final class KeyText {
      * Returns the key of a lock or limit: as {@link #of}, but a Kotlin data class is written like a record, and a value
      * class like its value. Caches store these classes under a digest instead.
      */
-    static String ofCall(Object key) {
+    public static String ofCall(Object key) {
         return bounded(plain(key, true));
     }
 

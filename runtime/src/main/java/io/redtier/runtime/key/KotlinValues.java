@@ -1,4 +1,4 @@
-package io.redtier.runtime.method;
+package io.redtier.runtime.key;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,4 +1,4 @@
-package io.redtier.runtime.method;
+package io.redtier.runtime.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
