@@ -71,6 +71,11 @@ record TracedLimiter(ProxyRateLimiter limiter, Tracing tracing) implements Proxy
     }
 
     @Override
+    public Optional<Decision> checkInMemory(RequestAttributes request) {
+        return limiter.checkInMemory(request);
+    }
+
+    @Override
     public StartedCheck startCheck(RequestAttributes request) {
         return limiter.startCheck(request);
     }
