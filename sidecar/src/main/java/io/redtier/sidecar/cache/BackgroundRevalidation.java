@@ -1,6 +1,5 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
 import io.redtier.sidecar.http.AppAddress;
@@ -168,54 +167,67 @@ final class BackgroundRevalidation {
             invalidation.apply(response.headers());
         }
         CachedResponse stored = cacheMatch.response();
-        boolean unchanged = response.statusCode() == 304;
-        int status = unchanged ? stored.status() : response.statusCode();
-        MultiMap headers = unchanged ? Revalidation.freshened(stored, response.headers()) : response.headers();
-        Decision decision = cacheRequest.decide(status, headers, requestTime);
-        if (decision.cacheControl() == null) {
-            if (!unchanged) {
+        int status = response.statusCode();
+        MultiMap headers = response.headers();
+        String length = headers.get("Content-Length");
+        FillDecision decision = cacheRequest.decide(
+                stored,
+                new FillDecision.Head(status, headers, length == null ? -1 : Long.parseLong(length)),
+                requestTime);
+        if (decision instanceof FillDecision.Freshen fresh) {
+            return store(
+                    cacheRequest,
+                    cacheMatch,
+                    fillLease,
+                    Revalidation.response(
+                            stored.status(),
+                            fresh.headers(),
+                            stored.body(),
+                            requestTime,
+                            fresh.cacheControl(),
+                            fillLease.pathVersion()));
+        }
+        if (!(decision instanceof FillDecision.Store store)) {
+            if (status != 304) {
                 response.exceptionHandler(reset -> {});
                 request.reset();
             }
-            return status >= 500 || CacheRequest.REDIRECT.equals(decision.refusal())
-                    ? release(fillLease)
-                    : cacheContext
-                            .runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch))
-                            .compose(deleted -> release(fillLease));
-        }
-        if (unchanged) {
-            return store(
-                    cacheRequest,
-                    cacheMatch,
-                    fillLease,
-                    Revalidation.response(
-                            status,
-                            headers,
-                            stored.body(),
-                            requestTime,
-                            decision.cacheControl(),
-                            fillLease.pathVersion()));
+            return discard(decision instanceof FillDecision.Delete, cacheRequest, cacheMatch, fillLease);
         }
         Promise<byte[]> body = Promise.promise();
         Promise<Void> end = Promise.promise();
-        new BodyRecorder(response, cacheRequest.cacheRule().maxBodyBytes(), cacheContext.bodyMemoryBudget(), bytes -> {
+        BodyRecorder recorder = new BodyRecorder(
+                response,
+                CacheRule.maxBodyBytes(cacheRequest.cacheRule().policy()),
+                cacheContext.bodyMemoryBudget(),
+                bytes -> {
                     body.complete(bytes);
                     return end.future();
-                })
-                .drain();
+                });
+        recorder.drain();
         Future<Void> storing = body.future().compose(bytes -> {
             if (bytes == null) {
                 request.reset();
-                return release(fillLease);
+                return discard(recorder.isAboveLimit(), cacheRequest, cacheMatch, fillLease);
             }
             return store(
                     cacheRequest,
                     cacheMatch,
                     fillLease,
                     Revalidation.response(
-                            status, headers, bytes, requestTime, decision.cacheControl(), fillLease.pathVersion()));
+                            status, headers, bytes, requestTime, store.cacheControl(), fillLease.pathVersion()));
         });
         return storing.onComplete(end);
+    }
+
+    /** Ends a revalidation without a new response, and deletes the stored response if it is outdated. */
+    private Future<Void> discard(
+            boolean outdated, CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease) {
+        return outdated
+                ? cacheContext
+                        .runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch))
+                        .compose(deleted -> release(fillLease))
+                : release(fillLease);
     }
 
     private Future<Void> store(

@@ -22,6 +22,7 @@ public final class BodyRecorder implements ReadStream<Buffer> {
 
     private boolean paused;
     private boolean tooLarge;
+    private boolean aboveLimit;
     private long declaredLength = -1;
 
     /**
@@ -73,6 +74,11 @@ public final class BodyRecorder implements ReadStream<Buffer> {
         return tooLarge;
     }
 
+    /** Returns whether the body has exceeded the limit, so that it would not be stored with more memory either. */
+    boolean isAboveLimit() {
+        return aboveLimit;
+    }
+
     private void releaseUnsent() {
         bodyMemoryBudget.release(unsentBytes);
         unsentBytes = 0;
@@ -84,7 +90,8 @@ public final class BodyRecorder implements ReadStream<Buffer> {
         }
         // As long as the client is slow the part itself waits in memory, besides its copy.
         long waiting = paused ? part.length() : 0;
-        if (recorded.length() + part.length() > limit || !bodyMemoryBudget.tryReserve(part.length() + waiting)) {
+        aboveLimit = recorded.length() + part.length() > limit;
+        if (aboveLimit || !bodyMemoryBudget.tryReserve(part.length() + waiting)) {
             tooLarge = true;
             end(null);
             if (paused) {

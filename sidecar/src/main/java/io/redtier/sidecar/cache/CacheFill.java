@@ -4,7 +4,6 @@ import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.sidecar.cache.MissedRequest.Attempt;
-import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
 import io.redtier.sidecar.http.Unanswered;
@@ -23,8 +22,6 @@ import io.vertx.httpproxy.ProxyResponse;
 final class CacheFill implements CacheInterceptor {
     private static final long MIN_BODY_MILLIS = 1000;
     private static final int BAD_GATEWAY = 502;
-    private static final String TOO_LARGE = "too-large";
-    private static final String OVER_BUDGET = "over-budget";
 
     private final HttpServerRequest request;
     private final CacheRequest cacheRequest;
@@ -125,36 +122,50 @@ final class CacheFill implements CacheInterceptor {
         if (fallback != null) {
             return serveStale(response, afterFailure != null ? BAD_GATEWAY : status, fallback);
         }
-        if (status == 304 && stored != null) {
-            return serveRevalidated(response);
-        }
-        if (status == 304) {
-            // It answers the client's own conditions, and does not show whether the response is cacheable by now.
-            end(load::abandon);
-        }
-        Decision decision = decision(status, response.headers());
         Body body = response.getBody();
-        if (decision.cacheControl() == null
-                || body == null
-                || isOverBudget()
-                || body.length() > cacheRequest.cacheRule().maxBodyBytes()) {
-            String detail =
-                    decision.cacheControl() == null ? decision.refusal() : isOverBudget() ? OVER_BUDGET : TOO_LARGE;
-            if (cacheRequest.isWithheld(decision.refusal())) {
+        FillDecision decision = cacheRequest.decide(
+                stored,
+                new FillDecision.Head(status, response.headers(), body == null ? -1 : body.length()),
+                requestTime);
+        if (decision instanceof FillDecision.Store store) {
+            return store(context, store.cacheControl());
+        }
+        if (decision instanceof FillDecision.Freshen freshen) {
+            CachedResponse fresh = revalidated(freshen.headers(), freshen.cacheControl());
+            end(fresh);
+            return sendRevalidated(response, fresh, "");
+        }
+        String detail = endWithoutStoring(decision, status);
+        if (status == 304 && stored != null) {
+            // The response is for this client alone, and so are its cookies.
+            response.headers()
+                    .getAll("Set-Cookie")
+                    .forEach(cookie -> request.response().headers().add("Set-Cookie", cookie));
+            return sendRevalidated(
+                    response, revalidated(Revalidation.freshened(stored, response.headers()), null), detail);
+        }
+        response.headers().add(CacheStatus.NAME, CacheStatus.forward(forwardReason, fillLease == null ? "" : detail));
+        return context.sendResponse();
+    }
+
+    /** Carries out a decision to delete or to keep the stored response, and returns its reason. */
+    private String endWithoutStoring(FillDecision decision, int status) {
+        if (decision instanceof FillDecision.Delete delete) {
+            if (cacheRequest.isWithheld(delete.detail())) {
                 cacheRequest.cacheRule().steps().withheld();
             }
-            if (CacheRequest.REDIRECT.equals(detail)) {
-                abandon();
-            } else if (status < 500) {
-                notCacheable();
-            } else {
-                failed(status);
-            }
-            response.headers()
-                    .add(CacheStatus.NAME, CacheStatus.forward(forwardReason, fillLease == null ? "" : detail));
-            return context.sendResponse();
+            notCacheable();
+            return delete.detail();
         }
-        return store(context, decision.cacheControl());
+        if (status >= 500) {
+            failed(status);
+        } else {
+            if (status == 304) {
+                cacheRequest.cacheRule().origin().tap().uncached(cacheMatch.key());
+            }
+            abandon();
+        }
+        return ((FillDecision.Keep) decision).detail();
     }
 
     @Override
@@ -167,17 +178,9 @@ final class CacheFill implements CacheInterceptor {
         }
     }
 
-    private boolean isOverBudget() {
-        return cacheRequest.cacheRule().policy().overBudget() != null;
-    }
-
     /** The response is still offered to Redis, which may have room again. */
     private boolean isAtReserve() {
         return cacheRequest.cacheRule().origin().isAtReserve(cacheMatch.key());
-    }
-
-    private Decision decision(int status, MultiMap headers) {
-        return cacheRequest.decide(status, headers, requestTime);
     }
 
     /** The response is not cacheable, so that the stored one is outdated. */
@@ -200,11 +203,16 @@ final class CacheFill implements CacheInterceptor {
                 cacheRequest.cacheRule().policy().stampedeProtection().maxWait().toMillis());
         long timer = cacheContext.vertx().setTimer(patience, late -> load.stopSharing());
         bodyRecorder = new BodyRecorder(
-                body.stream(), cacheRequest.cacheRule().maxBodyBytes(), cacheContext.bodyMemoryBudget(), bytes -> {
+                body.stream(),
+                CacheRule.maxBodyBytes(cacheRequest.cacheRule().policy()),
+                cacheContext.bodyMemoryBudget(),
+                bytes -> {
                     cacheContext.vertx().cancelTimer(timer);
                     if (bytes == null) {
                         // Where the app has failed, or the client has left, the next request may well fill it.
-                        if (bodyRecorder.isTooLarge()) {
+                        if (bodyRecorder.isAboveLimit()) {
+                            notCacheable();
+                        } else if (bodyRecorder.isTooLarge()) {
                             unshared();
                         } else if (CacheResponder.isGone(request)) {
                             abandon();
@@ -238,24 +246,14 @@ final class CacheFill implements CacheInterceptor {
         return context.sendResponse().onComplete(sent -> bodyRecorder.close());
     }
 
-    private Future<Void> serveRevalidated(ProxyResponse response) {
-        MultiMap notModified = MultiMap.caseInsensitiveMultiMap().addAll(response.headers());
-        response.release();
-        MultiMap headers = Revalidation.freshened(stored, notModified);
-        Decision decision = decision(stored.status(), headers);
-        CachedResponse fresh = Revalidation.response(
-                stored.status(), headers, stored.body(), requestTime, decision.cacheControl(), pathVersion);
-        String cacheStatus = CacheStatus.forward("stale", decision.refusal()) + "; fwd-status=304";
-        if (decision.cacheControl() != null) {
-            end(fresh);
-            return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
-        }
-        notCacheable();
-        // The response is for this client alone, and so are its cookies.
-        notModified
-                .getAll("Set-Cookie")
-                .forEach(cookie -> request.response().headers().add("Set-Cookie", cookie));
-        return cacheContext.send(request, cacheRequest.cacheRule(), fresh, cacheStatus);
+    private CachedResponse revalidated(MultiMap headers, ResponseCacheControl cacheControl) {
+        return Revalidation.response(stored.status(), headers, stored.body(), requestTime, cacheControl, pathVersion);
+    }
+
+    private Future<Void> sendRevalidated(ProxyResponse notModified, CachedResponse fresh, String detail) {
+        notModified.release();
+        return cacheContext.send(
+                request, cacheRequest.cacheRule(), fresh, CacheStatus.forward("stale", detail) + "; fwd-status=304");
     }
 
     private Future<Void> serveStale(ProxyResponse response, int status, CachedResponse fallback) {

@@ -3,7 +3,6 @@ package io.redtier.sidecar.cache;
 import io.redtier.httprules.cache.CacheAction;
 import io.redtier.httprules.cache.Credentials;
 import io.redtier.httprules.cache.RequestCacheControl;
-import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
@@ -66,11 +65,11 @@ public record CacheRequest(
                 : sent;
     }
 
-    /** Decides whether the app's response to this request is stored. */
-    Decision decide(int status, MultiMap responseHeaders, long now) {
-        return noticeRedirect(status)
-                ? Decision.refuse(REDIRECT)
-                : ResponseCachingPolicy.decide(status, responseHeaders, credentials, cacheRule.policy(), now);
+    /** Decides what happens to the app's response to this request; see {@link FillDecision#of}. */
+    FillDecision decide(CachedResponse stored, FillDecision.Head head, long now) {
+        return noticeRedirect(head.status() == 304 && stored != null ? stored.status() : head.status())
+                ? new FillDecision.Keep(REDIRECT)
+                : FillDecision.of(stored, head, credentials, cacheRule.policy(), now);
     }
 
     /** Returns whether a status is a redirect while the key lacks parameters, and then has later requests keep their parameters. */

@@ -72,8 +72,8 @@ public record CacheRule(
         return false;
     }
 
-    /** Of the largest response that is stored: there must be room for its headers. */
-    int maxBodyBytes() {
+    /** Returns the size of the largest body that is stored, which leaves room for the headers. */
+    static int maxBodyBytes(CacheEntry policy) {
         return (int) Math.min(Integer.MAX_VALUE / 2, policy.storage().maxValueSize() / 16 * 15);
     }
 
