@@ -42,7 +42,7 @@
 - {fields: [caches/http/methods], schema: {contains: {const: GET}}}
 - {fields: [caches/http/methods/*], schema: {type: null, enum: [GET, HEAD]}}
 - {fields: [caches/http/paths/*, limits/when/paths/*, limits/when/notPaths/*], schema: {pattern: ^/}}
-- {fields: [caches/http/vary/*, caches/http/identityHeaders/*], schema: {pattern: "^[A-Za-z0-9!#$%&'*+.^_`|~-]{1,64}$"}}
+- {fields: [caches/http/vary/*, caches/http/identityHeaders/*, caches/http/neutralHeaders/*], schema: {pattern: "^[A-Za-z0-9!#$%&'*+.^_`|~-]{1,64}$"}}
 - {fields: [caches/http/ignoreQueryParameters/*], schema: {minLength: 1, pattern: "^[A-Za-z0-9_.~%:$-]*[*]?$"}}
 - {fields: [limits/when/methods/*], schema: {pattern: "^[A-Z]+$"}}
 - {fields: [limits/when/clientCidrs/*, limits/when/notClientCidrs/*], schema: {pattern: "^[0-9a-fA-F.:]+(/[0-9]{1,3})?$"}}

@@ -138,7 +138,7 @@ final class CachingWorld implements AutoCloseable {
                 .invalidation(CacheEntry.Invalidation.Delete)
                 .build()
                 .withHttp(new HttpCaching(
-                        List.of("GET", "HEAD"), List.of(paths), List.of(vary), null, List.of(), List.of(), false));
+                        List.of("GET", "HEAD"), List.of(paths), List.of(vary), null, List.of(), List.of(), List.of(), false));
     }
 
     /**

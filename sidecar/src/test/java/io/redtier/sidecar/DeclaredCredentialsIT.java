@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
 
 /** Responses do not cross users whom a token, a secret key or a proxy's header identifies. Each test has its own path. */
 @Timeout(300)
@@ -66,7 +67,7 @@ class DeclaredCredentialsIT {
                                                 List.of("/all/**"),
                                                 List.of(),
                                                 CacheMode.All,
-                                                List.of(),
+                                                List.of(), List.of(),
                                                 List.of(),
                                                 false)),
                         "listed", cache("/listed/**")),
@@ -125,6 +126,26 @@ class DeclaredCredentialsIT {
     }
 
     @Test
+    void anUnknownHeaderIsReportedAndPreventsCachingUnlessItIsDeclaredNeutral() throws Exception {
+        greets("/neutral/page", "X-Edge");
+        world.change("neutral", cache("/neutral/**"));
+        for (int i = 0; i < 10; i++) {
+            assertThat(status(world.get("/neutral/page", "X-Edge", "fra", "X-Hops", "2"))).endsWith("detail=x-edge");
+        }
+        try (Jedis redis = new Jedis(world.redis.host(), 6379)) {
+            eventually().untilAsserted(() -> assertThat(redis.hvals("redtier:reports:{shop/deployment/hello}").toString())
+                    .contains("\"x-edge\":10", "\"x-hops\":10"));
+        }
+
+        world.change("neutral", CachingWorld.withHttpFields(cache("/neutral/**"), "'neutralHeaders': ['X-Edge']"));
+        world.hit("/neutral/page", "X-Edge", "fra");
+        assertThat(world.hit("/neutral/page", "X-Edge", "ams").body()).isEqualTo("for fra");
+
+        world.change("neutral", cache("/neutral/**"));
+        assertThat(world.get("/neutral/page").body()).isEqualTo("for null");
+    }
+
+    @Test
     void aClientAddressIsNotAnIdentity() {
         greets("/c/address", "X-Real-IP");
         world.hit("/c/address", "X-Real-IP", "192.0.2.1");
@@ -133,8 +154,8 @@ class DeclaredCredentialsIT {
 
     @Test
     void listingAHeaderDiscardsWhatWasStoredWithoutIt() throws Exception {
-        greets("/listed/me", "X-Branch");
-        world.hit("/listed/me", "X-Branch", "ann");
+        greets("/listed/me", "X-Request-Id");
+        world.hit("/listed/me", "X-Request-Id", "ann");
 
         world.change(
                 "listed",
@@ -144,13 +165,13 @@ class DeclaredCredentialsIT {
                                 List.of("/listed/**"),
                                 List.of(),
                                 null,
-                                List.of("X-Branch"),
+                                List.of("X-Request-Id"), List.of(),
                                 List.of(),
                                 false)));
 
         eventually().until(() -> world.get("/listed/me").body(), "for null"::equals);
         assertThat(world.hit("/listed/me").body()).isEqualTo("for null");
-        assertThat(world.get("/listed/me", "X-Branch", "bob").body()).isEqualTo("for bob");
+        assertThat(world.get("/listed/me", "X-Request-Id", "bob").body()).isEqualTo("for bob");
     }
 
     /** Uses the keys that version 0.3.0 wrote. */

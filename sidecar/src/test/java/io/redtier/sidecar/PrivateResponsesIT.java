@@ -8,6 +8,8 @@ import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.HttpCaching;
 import io.redtier.runtime.document.HttpCaching.CacheMode;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,7 +53,7 @@ class PrivateResponsesIT {
     private static CacheEntry mode(CacheMode mode, String paths) {
         return cache(paths)
                 .withHttp(new HttpCaching(
-                        List.of("GET", "HEAD"), List.of(paths), List.of(), mode, List.of(), List.of(), false));
+                        List.of("GET", "HEAD"), List.of(paths), List.of(), mode, List.of(), List.of(), List.of(), false));
     }
 
     /** As an app with sessions does that says neither Vary nor Cache-Control. */
@@ -111,10 +114,36 @@ class PrivateResponsesIT {
 
     @Test
     void responsesMarkedAsPublicAreShared() throws Exception {
-        origin.answer("/c/marked", "Cache-Control", "max-age=600");
+        origin.answer("/c/marked", "Cache-Control", "public, max-age=600");
         world.get("/c/marked", ANN);
         assertThat(world.hit("/c/marked", BOB).body()).isEqualTo("answer 1");
         assertThat(world.hit("/c/marked").body()).isEqualTo("answer 1");
+    }
+
+    @Test
+    void aLifetimeAloneSharesOnlyTheResponseToAnAnonymousRequest() throws Exception {
+        greets("/c/kept", "Cache-Control", "max-age=600");
+        assertThat(status(world.get("/c/kept", ANN))).isEqualTo("redtier; fwd=miss; detail=cookie");
+        assertThat(world.get("/c/kept", BOB).body()).isEqualTo("you are session=bob");
+        assertThat(world.hit("/c/kept").body()).isEqualTo("you are null");
+        assertThat(world.hit("/c/kept", BOB).body()).isEqualTo("you are null");
+    }
+
+    @Test
+    void requestsWithAnUnknownHeaderShareTheFirstLoadOfAPublicPage() {
+        origin.answer(
+                "/c/cold",
+                request -> origin.after(500, () -> request.response()
+                        .putHeader("Cache-Control", "public")
+                        .end("page")));
+        HttpRequest request = HttpRequest.newBuilder(world.uri("/c/cold"))
+                .header("X-Edge-Location", "fra")
+                .build();
+        Stream.generate(() -> world.client.sendAsync(request, BodyHandlers.ofString()))
+                .limit(10)
+                .toList()
+                .forEach(response -> assertThat(response.join().body()).isEqualTo("page"));
+        assertThat(origin.asked("/c/cold")).isEqualTo(1);
     }
 
     @Test
@@ -140,10 +169,9 @@ class PrivateResponsesIT {
         assertThat(world.hit("/marked/yes", ANN).body()).isEqualTo("answer 1");
     }
 
-    /** The first mode is that of sidecars which did not look at cookies. */
     @Test
     void cacheModeAllSharesResponsesUntilItIsChanged() throws Exception {
-        greets("/changed/me");
+        greets("/changed/me", "Cache-Control", "max-age=600");
         world.get("/changed/me", ANN);
         assertThat(world.hit("/changed/me", BOB).body()).isEqualTo("you are session=ann");
 

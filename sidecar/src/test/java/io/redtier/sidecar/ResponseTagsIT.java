@@ -110,6 +110,7 @@ class ResponseTagsIT {
     void clientsNeitherSendNorSeeTagHeadersUnlessTheyAreForwarded() throws Exception {
         for (String path : List.of("/c/hidden", "/uncached", "/near/shown", "/plain/shown")) {
             origin.answer(path, request -> request.response()
+                    .putHeader("Cache-Control", "public")
                     .putHeader("Cache-Tag", "secret")
                     .putHeader("Surrogate-Key", "secret")
                     .end(HEADERS.stream()

@@ -114,7 +114,7 @@ class UnsharedResponsesIT {
     @Test
     void withoutStampedeProtectionNoRequestWaitsAndTheFirstResponseIsStored() {
         world.origin.answer("/none/page", inApp::add);
-        var clients = send("/none/page", "X-Any", 5);
+        var clients = send("/none/page", "X-Request-Id", 5);
         awaitInApp(5);
         world.origin.answer(
                 "/none/page", request -> request.response().setStatusCode(500).end());

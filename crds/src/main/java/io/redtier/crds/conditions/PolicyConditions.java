@@ -163,10 +163,13 @@ public interface PolicyConditions {
 
     interface ResponsesNotCached {
         ConditionType TYPE = badIfTrue(
-                "ResponsesNotCached", "Present while sidecars do not cache responses to requests with cookies.");
+                "ResponsesNotCached", "Present while sidecars do not cache responses to requests that may identify a user.");
         Reason NOT_MARKED_BY_APP = TYPE.problem(
                 "NotMarkedByApp",
-                "The app does not mark the responses as cacheable, and the policy does not set `cacheMode`.");
+                "Requests have cookies or identity headers, the app does not mark the responses as public, and the policy does not set `cacheMode`.");
+        Reason UNKNOWN_HEADERS = TYPE.problem(
+                "UnknownHeaders",
+                "At least a tenth of a cache's requests miss because of a header that is not known to be neutral. The message names the headers.");
     }
 
     interface ValuesNotCached {

@@ -49,21 +49,34 @@ public class HttpCaching {
 
     @JsonPropertyDescription(
             "Which responses are cached. OriginHeaders: only responses that the app marks as cacheable with public, "
-                    + "s-maxage, max-age or Expires. Anonymous: also unmarked responses, if the request has no cookie or other "
-                    + "credentials. All: also unmarked responses for any client, so each page must be identical for all users; "
+                    + "s-maxage, max-age or Expires. Anonymous: marked and unmarked responses to requests that have only neutral "
+                    + "headers, and responses with public or s-maxage. All: marked and unmarked responses for any client, so each page must be identical for all users; "
                     + "responses to requests with Authorization, or with a header that a RateLimitPolicy of the workload declares as a "
                     + "token or secret, are cached only if the app allows it. Default: Anonymous.")
     private CacheMode cacheMode;
 
     @JsonPropertyDescription(
-            "Request headers that identify a user, for example X-User-Id. Like a request with a cookie, a request with "
-                    + "one of these headers is not anonymous. The headers of common authentication proxies and gateways "
-                    + "need not be listed. Changing the list discards the cached responses. Default: none.")
+            "Request headers that identify a user, for example X-User-Id. Every header that is not neutral counts as such "
+                    + "anyway. Listing a header overrides its neutrality, and keeps it out of the condition ResponsesNotCached. "
+                    + "Changing the list discards the cached responses. Default: none.")
     @Size(min = 1, max = 32)
     @ValidationRule(
             value = "self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))",
             message = "use complete header names without wildcards, for example X-User-Id")
     private List<@Size(min = 1, max = 64) String> identityHeaders;
+
+    @JsonPropertyDescription(
+            "Request headers that identify nobody and do not change the response, for example X-App-Version. A request is "
+                    + "anonymous only if all its headers are neutral. The headers of browsers, common proxies, CDNs and tracing "
+                    + "need not be listed. Changing the list discards the cached responses. Default: none.")
+    @Size(min = 1, max = 32)
+    @ValidationRule(
+            value = "self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))",
+            message = "use complete header names without wildcards, for example X-App-Version")
+    @ValidationRule(
+            value = "self.all(h, !h.matches('^(?i)(cookie|authorization)$'))",
+            message = "Cookie and Authorization cannot be neutral; send Cache-Control: public from the app instead")
+    private List<@Size(min = 1, max = 64) String> neutralHeaders;
 
     @JsonPropertyDescription(
             "Query parameters that are left out of the cache key, by name or by a prefix that ends with *, for example "

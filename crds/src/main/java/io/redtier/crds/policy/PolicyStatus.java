@@ -83,7 +83,7 @@ public class PolicyStatus {
     @JsonPropertyDescription(
             "Conditions: Accepted and Enforced. Also present while they apply: NotIntercepted (requests bypass the "
                     + "sidecar that the workload's pods request), ResponsesNotCached (sidecars do not cache responses to "
-                    + "requests with cookies, and the policy does not specify whether they should), ValuesNotCached "
+                    + "requests with cookies or unknown headers), ValuesNotCached "
                     + "(applications report values or keys that they cannot cache), Suspended (spec.suspend is true) and "
                     + "CachesNotEmptied (a requested or automatic purge cannot be performed). "
                     + "The API reference lists all conditions and their reasons.")

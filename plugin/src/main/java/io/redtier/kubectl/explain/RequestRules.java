@@ -132,7 +132,11 @@ public record RequestRules(String workload, String host, List<Limit> limits, Cac
         }
         return preview.identifying().isEmpty() || mode == CacheMode.All && !preview.authorized()
                 ? " unless the app forbids it"
-                : " only if the app marks the response as shared, because of the header "
-                        + String.join(", ", preview.identifying());
+                : " only if the app marks the response with public or s-maxage, because of the header "
+                        + String.join(", ", preview.identifying()) + unknown(preview);
+    }
+
+    private static String unknown(CachePreview preview) {
+        return preview.credentials().namesUser() ? "" : "; list headers that identify nobody in http.neutralHeaders";
     }
 }

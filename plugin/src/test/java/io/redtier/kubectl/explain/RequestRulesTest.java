@@ -43,8 +43,11 @@ class RequestRulesTest {
         assertThat(effect(HttpMethod.PUT, "/api/products/7"))
                 .startsWith("invalidates the cached responses of this path");
         assertThat(effect(HttpMethod.GET, "/api/products/7;v=1")).startsWith("forwards the request to the app");
+        headers.add("X-Edge", "fra");
+        assertThat(effect(HttpMethod.GET, "/api/products/7"))
+                .endsWith("because of the header x-edge; list headers that identify nobody in http.neutralHeaders");
         headers.add("Cookie", "session=1");
-        assertThat(effect(HttpMethod.GET, "/api/products/7")).endsWith("because of the header cookie");
+        assertThat(effect(HttpMethod.GET, "/api/products/7")).endsWith("because of the header cookie, x-edge");
         headers.add("Range", "bytes=0-1");
         assertThat(effect(HttpMethod.GET, "/api/products/7")).startsWith("forwards the request to the app");
     }

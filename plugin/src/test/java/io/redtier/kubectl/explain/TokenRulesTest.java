@@ -54,7 +54,7 @@ class TokenRulesTest {
         assertThat(RequestRules.of(DOCUMENT, HttpMethod.GET, "/", headers, "192.0.2.1")
                         .cache()
                         .effect())
-                .endsWith("only if the app marks the response as shared, because of the header shop-key");
+                .endsWith("only if the app marks the response with public or s-maxage, because of the header shop-key");
     }
 
     private static RequestRules rules(String audience) {

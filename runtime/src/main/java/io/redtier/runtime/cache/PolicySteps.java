@@ -13,6 +13,7 @@ import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.policy.InstanceReports;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps;
@@ -32,6 +33,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private final CacheMeters meters;
     private final CacheTap tap;
     private final PendingSet pending;
+    private final InstanceReports reports;
     private final SnapshotSource<T> snapshots;
 
     /**
@@ -53,6 +55,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             Time time) {
         this.name = name;
         this.pending = workers.pending().of(name);
+        this.reports = policies.reports();
         this.tap = policies.taps().cache(name);
         this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
         ValueCodec<T> codec = new ValueCodec<T>(json, type).unpacking(workers.unpackLimit());
@@ -62,6 +65,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private PolicySteps(PolicySteps<T> steps, UnpackLimit limit) {
         this.name = steps.name;
         this.pending = steps.pending;
+        this.reports = steps.reports;
         this.tap = steps.tap;
         this.meters = steps.meters;
         this.snapshots = steps.snapshots.unpacking(limit);
@@ -232,8 +236,9 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     }
 
     @Override
-    public void withheld() {
+    public void withheld(List<String> headers) {
         meters.count(Event.WITHHELD);
+        headers.forEach(header -> reports.withheldBy(name, header));
     }
 
     @Override

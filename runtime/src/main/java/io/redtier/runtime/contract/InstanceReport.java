@@ -80,6 +80,7 @@ public record InstanceReport(
      * @param loads calls of the loader, for misses and for values that are refreshed before they expire
      * @param stampedesAverted reads that got the value that another was loading
      * @param withheld responses that were not cached since they may be for one user alone
+     * @param withheldBy the request headers that caused most of them, in lower case, with estimated counts
      * @param hotKeys the estimated reads of the most frequently read keys; a few of them
      * @param loadsInFlight loads that were running when the report was made
      * @param sharedLoads reads that got the outcome of another caller's load without Redis
@@ -93,6 +94,7 @@ public record InstanceReport(
             long loads,
             long stampedesAverted,
             long withheld,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> withheldBy,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> hotKeys,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long loadsInFlight,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sharedLoads,
@@ -101,26 +103,32 @@ public record InstanceReport(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long skippedValues) {
 
         public CacheCounts {
+            withheldBy = withheldBy == null ? Map.of() : Map.copyOf(withheldBy);
             hotKeys = hotKeys == null ? Map.of() : Map.copyOf(hotKeys);
         }
 
         /** Returns the sum of both counts. */
         public CacheCounts plus(CacheCounts other) {
-            Map<String, Long> keys = new HashMap<>(hotKeys);
-            other.hotKeys.forEach((key, reads) -> keys.merge(key, reads, Long::sum));
             return new CacheCounts(
                     hits + other.hits,
                     misses + other.misses,
                     loads + other.loads,
                     stampedesAverted + other.stampedesAverted,
                     withheld + other.withheld,
-                    keys,
+                    sum(withheldBy, other.withheldBy),
+                    sum(hotKeys, other.hotKeys),
                     loadsInFlight + other.loadsInFlight,
                     sharedLoads + other.sharedLoads,
                     rejectedLoads + other.rejectedLoads,
                     staleReads + other.staleReads,
                     skippedValues + other.skippedValues);
         }
+    }
+
+    private static Map<String, Long> sum(Map<String, Long> one, Map<String, Long> other) {
+        Map<String, Long> sum = new HashMap<>(one);
+        other.forEach((key, count) -> sum.merge(key, count, Long::sum));
+        return sum;
     }
 
     /**
@@ -136,10 +144,8 @@ public record InstanceReport(
 
         /** Returns the sum of both counts. */
         public LimitCounts plus(LimitCounts other) {
-            Map<String, Long> keys = new HashMap<>(topKeys);
-            other.topKeys.forEach((key, count) -> keys.merge(key, count, Long::sum));
             return new LimitCounts(
-                    allowed + other.allowed, rejected + other.rejected, shadowRejected + other.shadowRejected, keys);
+                    allowed + other.allowed, rejected + other.rejected, shadowRejected + other.shadowRejected, sum(topKeys, other.topKeys));
         }
     }
 

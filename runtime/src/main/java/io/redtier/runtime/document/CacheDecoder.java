@@ -255,8 +255,19 @@ final class CacheDecoder {
                 vary,
                 mode,
                 headerNames(node, "identityHeaders", "X-User-Id"),
+                neutralHeaders(node),
                 ignoredParameters(node),
                 node.bool("ignoreReloads", false));
+    }
+
+    private static List<String> neutralHeaders(DocumentNode node) {
+        List<String> names = headerNames(node, "neutralHeaders", "X-App-Version");
+        if (names.stream().anyMatch(name -> name.equalsIgnoreCase("Cookie") || name.equalsIgnoreCase("Authorization"))) {
+            node.error(
+                    "neutralHeaders",
+                    "Cookie and Authorization cannot be neutral; send Cache-Control: public from the app instead");
+        }
+        return names;
     }
 
     private static List<String> ignoredParameters(DocumentNode node) {

@@ -2,6 +2,7 @@ package io.redtier.runtime.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Selects the responses of an app that a sidecar caches.
@@ -11,7 +12,8 @@ import java.util.List;
  * @param vary      request headers whose values responses differ by, besides those that the responses name themselves
  * @param cacheMode which responses are cached where the app does not say whom they are for; null: the policy does not
  *                  say, which means {@link CacheMode#Anonymous}
- * @param identityHeaders further request headers that identify a user, so that a request with one is not anonymous
+ * @param identityHeaders request headers that identify a user, even if they are known to be neutral
+ * @param neutralHeaders further request headers that identify nobody, so that a request with them is anonymous
  * @param ignoreQueryParameters the query parameters that are left out of the key; a name that ends with {@code *} is a prefix
  * @param ignoreReloads whether a request's demand for a fresher response is ignored
  */
@@ -21,13 +23,17 @@ public record HttpCaching(
         List<String> vary,
         @JsonInclude(JsonInclude.Include.NON_NULL) CacheMode cacheMode,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> identityHeaders,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> neutralHeaders,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ignoreQueryParameters,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ignoreReloads) {
+    /** Gains a parameter with each new setting. Only the sidecar uses these settings, and reads them from a document. */
+    @ApiStatus.Internal
     public HttpCaching {
         methods = List.copyOf(methods);
         paths = List.copyOf(paths);
         vary = List.copyOf(vary);
         identityHeaders = List.copyOf(identityHeaders);
+        neutralHeaders = List.copyOf(neutralHeaders);
         ignoreQueryParameters = List.copyOf(ignoreQueryParameters);
     }
 
@@ -35,7 +41,7 @@ public record HttpCaching(
     public enum CacheMode {
         /** None: only what the app's headers mark as cacheable is cached. */
         OriginHeaders,
-        /** Those to requests without cookies and other credentials. */
+        /** Those to requests that have only neutral headers. */
         Anonymous,
         /** All, as if cookies changed nothing; but for answers to requests with {@code Authorization}, a token or a secret. */
         All

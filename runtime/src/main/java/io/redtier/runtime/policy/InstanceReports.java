@@ -51,6 +51,11 @@ public final class InstanceReports {
         return counts.hotKeys(cache);
     }
 
+    /** Counts a request header that has kept a response out of a cache. */
+    public void withheldBy(String cache, String header) {
+        counts.withheldBy(cache).read(header);
+    }
+
     /** Records the use of a cache that no policy declares. Reports name the cache until a policy declares it. */
     public void undeclaredCache(String name) {
         if (undeclaredCaches.size() < MAX_REMEMBERED_CACHES && KeySchema.isCacheName(name)) {

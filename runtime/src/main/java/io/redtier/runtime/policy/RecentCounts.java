@@ -32,6 +32,7 @@ public final class RecentCounts {
     private final Deque<Snapshot> earlier = new ArrayDeque<>();
     private final RejectedKeys rejectedKeys;
     private final Map<String, HotKeys> hotKeys = new ConcurrentHashMap<>();
+    private final Map<String, HotKeys> withheldBy = new ConcurrentHashMap<>();
 
     /**
      * @param registry has the library's meters and keeps what they count, as a {@code SimpleMeterRegistry} does
@@ -52,6 +53,11 @@ public final class RecentCounts {
     /** Returns the counter of the keys that are read in a cache. */
     HotKeys hotKeys(String cache) {
         return hotKeys.computeIfAbsent(cache, name -> new HotKeys(nanoTime));
+    }
+
+    /** Returns the counter of the request headers that keep responses out of a cache. */
+    HotKeys withheldBy(String cache) {
+        return withheldBy.computeIfAbsent(cache, name -> new HotKeys(nanoTime));
     }
 
     /** Returns the hits of a cache since the instance started. */
@@ -76,6 +82,7 @@ public final class RecentCounts {
                             result.equals("stampede_averted") ? gain : 0,
                             result.equals("withheld") ? gain : 0,
                             Map.of(),
+                            Map.of(),
                             0,
                             result.equals("shared") ? gain : 0,
                             result.equals("rejected") ? gain : 0,
@@ -90,6 +97,7 @@ public final class RecentCounts {
                 counts.loads(),
                 counts.stampedesAverted(),
                 counts.withheld(),
+                withheldBy(name).top(),
                 hotKeys(name).top(),
                 loadsInFlight(name),
                 counts.sharedLoads(),

@@ -116,11 +116,8 @@ public interface CacheSteps<T> {
     /** Counts a load that nothing is stored of: without Redis, or since another took too long. */
     void bypassed();
 
-    /**
-     * Counts a value that was not shared, since who asked for it was known and its origin does not say that it is for
-     * others, too. Does nothing unless a cache counts such values.
-     */
-    default void withheld() {}
+    /** Counts a response that was not shared, because these request headers may identify a user. */
+    void withheld(List<String> headers);
 
     /**
      * After a miss: what has appeared meanwhile, or the right to load.

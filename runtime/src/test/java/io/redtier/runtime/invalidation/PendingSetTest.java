@@ -55,7 +55,7 @@ class PendingSetTest {
     @Test
     void anOverflowPurgesAResponseCacheAndFreesItsMemory() {
         CacheEntry responses = POLICY.withHttp(
-                new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), false));
+                new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
 
         set.add(responses, Target.keys(List.of("2")), null);
 

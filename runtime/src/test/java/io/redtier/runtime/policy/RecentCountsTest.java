@@ -22,7 +22,7 @@ class RecentCountsTest {
     @Test
     void staleReadsAlsoCountAsHits() {
         count("redtier.cache.calls", "cache", "products", "stale", 3);
-        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), 0, 0, 0, 3, 0));
+        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 3, 0));
     }
 
     @Test
@@ -75,9 +75,9 @@ class RecentCountsTest {
         assertThat(counts.caches())
                 .isEqualTo(Map.of(
                         "products",
-                        new CacheCounts(9, 1, 3, 2, 0, Map.of(), 0, 0, 0, 0, 0),
+                        new CacheCounts(9, 1, 3, 2, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0),
                         "feeds",
-                        new CacheCounts(0, 4, 0, 0, 6, Map.of(), 0, 0, 0, 0, 0)));
+                        new CacheCounts(0, 4, 0, 0, 6, Map.of(), Map.of(), 0, 0, 0, 0, 0)));
         assertThat(counts.limits())
                 .isEqualTo(Map.of(
                         "per-user",

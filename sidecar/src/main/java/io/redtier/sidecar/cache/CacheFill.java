@@ -151,9 +151,7 @@ final class CacheFill implements CacheInterceptor {
     /** Carries out a decision to delete or to keep the stored response, and returns its reason. */
     private String endWithoutStoring(FillDecision decision, int status) {
         if (decision instanceof FillDecision.Delete delete) {
-            if (cacheRequest.isWithheld(delete.detail())) {
-                cacheRequest.cacheRule().steps().withheld();
-            }
+            cacheRequest.countIfWithheld(delete.detail());
             notCacheable();
             return delete.detail();
         }

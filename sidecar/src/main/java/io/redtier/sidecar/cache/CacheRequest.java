@@ -29,6 +29,8 @@ public record CacheRequest(
     /** The refusal of a redirect under a key that lacks parameters. It says nothing about the stored response. */
     static final String REDIRECT = "redirect";
 
+    private static final int MAX_COUNTED_HEADERS = 8;
+
     static CacheRequest of(HttpServerRequest request, String path, CacheRule cacheRule) {
         String authority =
                 request.authority() == null ? "" : request.authority().toString();
@@ -95,9 +97,29 @@ public record CacheRequest(
                 credentials, stored, cacheRule.policy().http().cacheModeOrDefault());
     }
 
-    /** Whether a response is not cached for its sender since the app does not say that it is for others, too. */
+    /** Returns whether the response to this request could be stored if it had the directives of a stored response. */
+    boolean mayReplace(CachedResponse stored) {
+        return SharedResponseRules.storeRefusal(
+                        credentials,
+                        stored.cacheControl(),
+                        SharedResponseRules.isMarked(stored),
+                        stored.vary(),
+                        cacheRule.policy().http().cacheModeOrDefault())
+                .isEmpty();
+    }
+
+    /** Returns whether a refusal names a header that is no credential, so that the app or the policy could allow sharing. */
     boolean isWithheld(String refusal) {
-        return credentials.others().contains(refusal) && !credentials.secrets().contains(refusal);
+        return credentials.identities().contains(refusal) || credentials.unknown().contains(refusal);
+    }
+
+    /** Counts a withheld response. Names several unknown headers together, because the owner must declare all of them. */
+    void countIfWithheld(String refusal) {
+        if (isWithheld(refusal)) {
+            List<String> unknown = credentials.unknown();
+            cacheRule.steps().withheld(
+                    unknown.contains(refusal) ? unknown.subList(0, Math.min(MAX_COUNTED_HEADERS, unknown.size())) : List.of(refusal));
+        }
     }
 
     /** Authority, path and query as they were sent; the query may be null. */

@@ -63,7 +63,7 @@ record CacheResponder(
             noMemory.run();
             return true;
         }
-        if (stale || (!needsApp && cacheMatch.found().refreshDue())) {
+        if (stale || (!needsApp && cacheMatch.found().refreshDue() && cacheRequest.mayReplace(stored))) {
             backgroundRevalidation.start(request, cacheRequest, cacheMatch);
         }
         if (needsApp) {
@@ -187,10 +187,8 @@ record CacheResponder(
 
     /** @param refusal why such a response is not cached; empty if unknown */
     void bypassUncacheable(HttpServerRequest request, CacheRequest cacheRequest, String refusal) {
-        if (cacheRequest.isWithheld(refusal)) {
-            cacheRequest.cacheRule().steps().withheld();
-        }
-        bypass(request, cacheRequest.cacheRule(), refusal.isEmpty() ? "miss" : "miss; detail=" + refusal);
+        cacheRequest.countIfWithheld(refusal);
+        bypass(request, cacheRequest.cacheRule(), "miss" + CacheStatus.detail(refusal));
     }
 
     /** To a request that says only-if-cached. */

@@ -1,7 +1,6 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CredentialHeaders;
-import io.redtier.httprules.cache.IdentityHeaders;
 import io.redtier.httprules.cache.KeyQuery;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
@@ -37,15 +36,12 @@ public record CacheRule(
         KeyQuery keyQuery,
         RedirectingUrls redirecting,
         CacheSteps<ResponseCacheEntry> steps) {
-    /** @param limits those of the workload, which name its credentials and identity headers */
+    /** @param limits those of the workload, which name its tokens and secrets */
     public static CacheRule of(
             String name, CacheEntry policy, Collection<LimitEntry> limits, CacheSteps<ResponseCacheEntry> steps) {
         TreeSet<String> vary = new TreeSet<>();
         policy.http().vary().forEach(header -> vary.add(header.toLowerCase(Locale.ROOT)));
-        CredentialHeaders credentials = new CredentialHeaders(
-                IdentityHeaders.secrets(limits),
-                IdentityHeaders.of(policy.http().identityHeaders(), limits),
-                List.copyOf(vary));
+        CredentialHeaders credentials = new CredentialHeaders(policy.http(), limits);
         return new CacheRule(
                 name,
                 policy,

@@ -18,7 +18,15 @@ final class CacheStatus {
     }
 
     static String forward(String why, String detail) {
-        return detail.isEmpty() ? forward(why) : forward(why) + "; detail=" + detail;
+        return forward(why) + detail(detail);
+    }
+
+    /** Returns the parameter for a reason, which may be empty. A header name is a valid token only if it begins with a letter. */
+    static String detail(String reason) {
+        if (reason.isEmpty()) {
+            return "";
+        }
+        return "; detail=" + (Character.isLetter(reason.charAt(0)) ? reason : '"' + reason + '"');
     }
 
     static String collapsed(String why) {

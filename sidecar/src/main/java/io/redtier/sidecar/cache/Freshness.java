@@ -50,9 +50,7 @@ final class Freshness {
     /** Returns what is left of the lifetime in the response's headers, or {@link Long#MAX_VALUE} if they have none. */
     private static long ownRemaining(CachedResponse response, long age) {
         long told = response.cacheControl().fresh();
-        return told == ResponseCacheControl.UNSAID || told == ResponseCacheControl.ANONYMOUS
-                ? Long.MAX_VALUE
-                : told - age;
+        return told == ResponseCacheControl.UNSAID ? Long.MAX_VALUE : told - age;
     }
 
     /** Returns what is left of the policy's ttl. As in {@link #age}, an arrival in the future does not extend it. */
@@ -84,10 +82,9 @@ final class Freshness {
                 && isWithin(response.cacheControl().ifError(), response, policy, now);
     }
 
-    /** Returns whether a response is fresh, or stale for less than {@code staleMillis}. A strict response ends with the ttl. */
+    /** Returns whether a response is fresh, or stale for less than {@code staleMillis}. Stale use ends with the ttl. */
     private static boolean isWithin(long staleMillis, CachedResponse response, CacheEntry policy, long now) {
-        return remaining(response, policy, now) + staleMillis > 0
-                && (!response.cacheControl().strict() || remainingTtl(response, policy, now) > 0);
+        return remaining(response, policy, now) + staleMillis > 0 && remainingTtl(response, policy, now) > 0;
     }
 
     /** Whether a stale response that is in memory may be used while Redis is unavailable, as the policy says. */

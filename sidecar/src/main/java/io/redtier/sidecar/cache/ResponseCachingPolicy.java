@@ -46,6 +46,9 @@ public final class ResponseCachingPolicy {
                 return Decision.refuse(directive);
             }
         }
+        if (directives.malformed()) {
+            return Decision.refuse("malformed-cache-control");
+        }
         if (headers.getAll("Vary").stream().anyMatch(value -> value.contains("*"))) {
             return Decision.refuse("vary");
         }
@@ -67,8 +70,10 @@ public final class ResponseCachingPolicy {
             return Decision.refuse("not-fresh");
         }
         CacheMode mode = policy.http().cacheModeOrDefault();
-        ResponseCacheControl stored = mode == CacheMode.All ? cacheControl : cacheControl.anonymous();
-        String refusal = SharedResponseRules.refusal(
+        ResponseCacheControl stored = mode == CacheMode.Anonymous
+                ? cacheControl.withShared(SharedResponseRules.isPublic(headers, directives))
+                : cacheControl;
+        String refusal = SharedResponseRules.storeRefusal(
                 credentials,
                 stored,
                 SharedResponseRules.isMarked(stored, directives),

@@ -51,18 +51,27 @@ final class ResponseHistory {
         return version != null && (match.pathVersion() == null || version.equals(lastWrite(match)));
     }
 
-    /** Returns whether a request should wait for another. One that identifies a user does so only if the URL is known to be shared. */
+    /**
+     * Returns whether a request should wait for another. A request that names a user does so only if the URL is known to be
+     * shared. A request with only unknown headers also waits if nothing is known, or a proxy's header would end the stampede
+     * protection of public pages.
+     */
     boolean promisesSharing(CacheRequest request, CacheMatch match) {
         if (wasUnshared(request, match)) {
             return false;
         }
-        if (request.credentials().isNone() || (match.found() != null && !match.isForOthers(request))) {
+        if (request.credentials().isNone()) {
             return true;
         }
+        if (match.found() != null && !match.isForOthers(request)) {
+            return request.mayReplace(match.response());
+        }
         Audience last = shared.getIfPresent(request.url());
-        return last != null
-                && match.vary().containsAll(last.vary())
-                && SharedResponseRules.refusal(
+        if (last == null) {
+            return !request.credentials().namesUser();
+        }
+        return match.vary().containsAll(last.vary())
+                && SharedResponseRules.storeRefusal(
                                 request.credentials(),
                                 last.cacheControl(),
                                 last.marked(),

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.httprules.cache.NeutralHeaders;
 import io.redtier.runtime.protocol.Sha256;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import io.vertx.core.MultiMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Computes the cache key of a response. It holds all that a client can make an app answer differently with: the authority,
@@ -18,21 +18,8 @@ import java.util.stream.Stream;
 public final class ResponseKeys {
     private static final int MAX_PLAIN_LENGTH = 300;
     private static final int RULE_DIGITS = 8;
-    private static final List<CharSequence> PROXY_HEADERS = Stream.of(
-                    "X-Forwarded-Proto",
-                    "X-Forwarded-Host",
-                    "X-Forwarded-Port",
-                    "X-Forwarded-Prefix",
-                    "X-Forwarded-Path",
-                    "X-Forwarded-Scheme",
-                    "X-Forwarded-Protocol",
-                    "X-Forwarded-Ssl",
-                    "X-Forwarded-Server",
-                    "X-Url-Scheme",
-                    "X-Host",
-                    "Front-End-Https")
-            .map(HttpHeaders::createOptimized)
-            .toList();
+    private static final List<CharSequence> PROXY_HEADERS =
+            NeutralHeaders.IN_KEY.stream().map(HttpHeaders::createOptimized).toList();
     private static final CharSequence FORWARDED_NAME = HttpHeaders.createOptimized("Forwarded");
     /** Parts that tell clients apart, not responses. Some apps read everything else more loosely than it is meant. */
     private static final Pattern CLIENT = Pattern.compile("(?i)\\s*(for|by)=(\"[^\"\\\\]*\"|[^\\s\"=]+)\\s*");

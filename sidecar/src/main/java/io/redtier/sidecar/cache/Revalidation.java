@@ -4,10 +4,24 @@ import io.redtier.httprules.cache.CacheControlParser;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Revalidates stored responses with conditional requests (RFC 9111, section 4.3). Pure functions. */
 public final class Revalidation {
+    /** These describe the stored bytes. Frameworks put their defaults into a 304, which has no body to describe. */
+    private static final Set<String> OF_THE_BODY = Set.of(
+            "content-digest",
+            "content-encoding",
+            "content-language",
+            "content-length",
+            "content-md5",
+            "content-range",
+            "content-type",
+            "digest",
+            "etag",
+            "repr-digest");
+
     private Revalidation() {}
 
     /**
@@ -48,11 +62,15 @@ public final class Revalidation {
                 status, headers, body, requestTime - age(headers), cacheControl, vary(headers), pathVersion);
     }
 
-    /** The headers of a stored response, freshened by those of a 304 (section 3.2). */
+    /** Returns the headers of a stored response, updated by those of a 304 (section 3.2). */
     static MultiMap freshened(CachedResponse stored, MultiMap notModified) {
         MultiMap headers = stored.headerMap();
         headers.remove("Age");
-        notModified.names().forEach(name -> headers.set(name, notModified.getAll(name)));
+        for (String name : notModified.names()) {
+            if (!OF_THE_BODY.contains(name.toLowerCase(Locale.ROOT))) {
+                headers.set(name, notModified.getAll(name));
+            }
+        }
         return headers;
     }
 

@@ -7,11 +7,29 @@ import io.vertx.core.MultiMap;
 import java.util.List;
 
 /**
- * Decides whether a response to a request with credentials may be shared with others: RFC 9111, section 3.5, and the like for
- * cookies, of which no RFC speaks. Pure functions.
+ * Decides whether a response is shared between an identified sender and others. RFC 9111, section 3.5, covers only
+ * {@code Authorization}, and expects apps to mark every other personal response as private, which they often forget. Pure
+ * functions.
  */
 final class SharedResponseRules {
     private SharedResponseRules() {}
+
+    /**
+     * Returns whether the app has declared a response the same for all users. {@code s-maxage=0} says the opposite. Next to
+     * {@code CDN-Cache-Control}, apps usually leave {@code public} in {@code Cache-Control}.
+     *
+     * @param directives see {@link CacheControlParser#ofResponse}
+     */
+    static boolean isPublic(MultiMap headers, CacheControlParser directives) {
+        return isPublic(directives)
+                || (directives.targeted() && isPublic(CacheControlParser.of(headers.getAll("Cache-Control"))));
+    }
+
+    private static boolean isPublic(CacheControlParser directives) {
+        return (directives.has("public") || directives.millis("s-maxage", 0) > 0)
+                && !directives.has("private")
+                && !directives.malformed();
+    }
 
     /** Whether the app's headers mark a response as shared. */
     static boolean isMarked(ResponseCacheControl cacheControl, CacheControlParser directives) {
@@ -31,43 +49,54 @@ final class SharedResponseRules {
                 || CacheControlParser.ofResponse(headers).has("private");
     }
 
-    /** Why a stored response may not answer a request, see {@link #refusal(Credentials, ResponseCacheControl, boolean, List, CacheMode)}. */
+    /** Returns why a stored response may not answer a request, or an empty string if it may. */
     static String refusal(Credentials credentials, CachedResponse stored, CacheMode mode) {
         return refusal(credentials, stored.cacheControl(), isMarked(stored), stored.vary(), mode);
     }
 
     /**
-     * Why a response is not shared between the sender of this request and others.
+     * Returns why the response to a request may not be stored. In the default mode, a lifetime alone is not enough, because
+     * apps also let browsers keep personal pages.
      *
      * @param marked see {@link #isMarked}
-     * @param vary   names of the headers by which it was chosen, in lower case
-     * @return a token for {@code Cache-Status}: the header that tells who asks, or {@code unmarked}; empty if it is shared
+     * @param vary   the request headers by which the response was chosen, in lower case
+     * @return a token for {@code Cache-Status}: the identifying header, or {@code unmarked}; empty if it may be stored
      */
-    static String refusal(
+    static String storeRefusal(
+            Credentials credentials,
+            ResponseCacheControl cacheControl,
+            boolean marked,
+            List<String> vary,
+            CacheMode mode) {
+        return refusal(
+                credentials, cacheControl, mode == CacheMode.Anonymous ? cacheControl.shared() : marked, vary, mode);
+    }
+
+    private static String refusal(
             Credentials credentials,
             ResponseCacheControl cacheControl,
             boolean marked,
             List<String> vary,
             CacheMode mode) {
         if (!cacheControl.shared()) {
-            if (credentials.authorized()) {
-                return "authorization";
-            }
-            for (String name : credentials.secrets()) {
-                if (!vary.contains(name)) {
-                    return name;
-                }
+            String credential = credentials.authorized() ? "authorization" : firstOutside(vary, credentials.secrets());
+            if (!credential.isEmpty()) {
+                return credential;
             }
         }
         if (mode == CacheMode.All || marked) {
             return "";
         }
-        boolean mayBeAnybodys = cacheControl.fresh() == ResponseCacheControl.UNSAID
-                || mode == CacheMode.OriginHeaders && cacheControl.fresh() != 0;
-        if (mayBeAnybodys) {
+        if (mode == CacheMode.OriginHeaders && cacheControl.fresh() != 0) {
             return "unmarked";
         }
-        for (String name : credentials.others()) {
+        String identity = firstOutside(vary, credentials.identities());
+        return identity.isEmpty() ? firstOutside(vary, credentials.unknown()) : identity;
+    }
+
+    /** Returns the first name that is not part of the key, or an empty string. */
+    private static String firstOutside(List<String> vary, List<String> names) {
+        for (String name : names) {
             if (!vary.contains(name)) {
                 return name;
             }

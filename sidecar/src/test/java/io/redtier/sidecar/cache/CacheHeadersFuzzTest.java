@@ -53,7 +53,8 @@ class CacheHeadersFuzzTest {
         }
         CacheControlParser parsed = CacheControlParser.of(values);
         checkArguments(parsed);
-        directives(values).ifPresent(expected -> assertThat(parsed.values()).isEqualTo(expected));
+        directives(values)
+                .ifPresent(expected -> assertThat(parsed).isEqualTo(new CacheControlParser(expected, false, false)));
     }
 
     private static void checkArguments(CacheControlParser parsed) {
@@ -61,7 +62,7 @@ class CacheHeadersFuzzTest {
                 .forEach((name, value) -> assertThat(parsed.millis(name, -1)).isEqualTo(seconds(value) * 1000));
     }
 
-    /** Returns the directives; empty if a header is not well-formed. */
+    /** Returns the directives; empty if a header is not well-formed, or has too many. */
     private static Optional<Map<String, String>> directives(List<String> headers) {
         Map<String, String> directives = new HashMap<>();
         for (String header : headers) {
@@ -70,12 +71,10 @@ class CacheHeadersFuzzTest {
             while (directive.find()) {
                 end = directive.end();
                 String argument = directive.group(directive.group("token") == null ? "quoted" : "token");
-                if (directives.size() < MAX_DIRECTIVES) {
-                    directives.putIfAbsent(
-                            directive.group("name").toLowerCase(Locale.ROOT), argument == null ? "" : argument);
-                }
+                directives.putIfAbsent(
+                        directive.group("name").toLowerCase(Locale.ROOT), argument == null ? "" : argument);
             }
-            if (!header.substring(end).matches("[ \t,]*")) {
+            if (directives.size() >= MAX_DIRECTIVES || !header.substring(end).matches("[ \t,]*")) {
                 return Optional.empty();
             }
         }

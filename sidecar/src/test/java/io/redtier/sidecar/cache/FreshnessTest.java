@@ -56,10 +56,11 @@ class FreshnessTest {
         }
     }
 
-    @Test
-    void ttlEndsTheStaleDirectivesNextToSharedMaxAge() {
+    @ParameterizedTest
+    @CsvSource({"s-maxage=60", "max-age=60", "public"})
+    void ttlEndsTheStaleDirectives(String lifetime) {
         CachedResponse stored = response(
-                200, headers("Cache-Control", "s-maxage=60, stale-while-revalidate=86400, stale-if-error=86400"));
+                200, headers("Cache-Control", lifetime + ", stale-while-revalidate=86400, stale-if-error=86400"));
         assertThat(Freshness.mayServeWhileRevalidating(stored, POLICY, PLAIN, NOW + 599_000))
                 .isTrue();
         assertThat(Freshness.mayServeWhileRevalidating(stored, POLICY, PLAIN, NOW + 600_000))
@@ -144,7 +145,7 @@ class FreshnessTest {
     private static CachedResponse response(int status, MultiMap headers) {
         ResponseCacheControl cacheControl =
                 ResponseCachingPolicy.cacheControl(headers, CacheControlParser.ofResponse(headers), NOW);
-        return Revalidation.response(status, headers, new byte[0], NOW, cacheControl.anonymous(), "");
+        return Revalidation.response(status, headers, new byte[0], NOW, cacheControl, "");
     }
 
     private static byte[] write(CachedResponse response) throws IOException {

@@ -12,6 +12,8 @@ import io.redtier.sidecar.cache.ResponseCachingPolicy.Decision;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +32,7 @@ public class ResponseCachingPolicyTest {
                 .invalidation(CacheEntry.Invalidation.Delete)
                 .build()
                 .withHttp(
-                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), false));
+                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
     }
 
     private static final CacheEntry POLICY = policy(CacheEntry.OnRedisFailure.Mode.Bypass);
@@ -53,11 +55,20 @@ public class ResponseCachingPolicyTest {
             200 | MAX-AGE = 60                       | false | 60000
             200 | foo="a, no-store", max-age=1       | false | 1000
             200 | public                             | true  | unsaid
-            200 | must-revalidate                    | true  | unsaid
+            200 | must-revalidate                    | true  | authorization
             200 | max-age=60                         | true  | authorization
             200 | max-age=soon                       | false | not-fresh
             200 | no-store, max-age=60               | false | no-store
             200 | private="x", max-age=60            | false | private
+            200 | no-store; must-revalidate          | false | no-store
+            200 | max-age=60; Private                | false | private
+            200 | public, max-age=60 private         | true  | private
+            200 | "no-store"                         | false | no-store
+            200 | a="b, private                      | false | private
+            200 | no-cache; max-age=0                | false | malformed-cache-control
+            200 | public; max-age=60                 | false | malformed-cache-control
+            200 | max-age: 60                        | false | malformed-cache-control
+            200 | , max-age=60,, a="b\\"; c", d=       | false | 60000
             302 | max-age=60                         | false | 60000
             302 | public                             | false | not-fresh
             404 | max-age=60                         | false | 60000
@@ -68,17 +79,44 @@ public class ResponseCachingPolicyTest {
         Decision decision = ResponseCachingPolicy.decide(
                 status,
                 headers("Cache-Control", control),
-                new Credentials(authorized, List.of(), List.of()),
+                new Credentials(authorized, List.of(), List.of(), List.of()),
                 POLICY,
                 NOW);
         ResponseCacheControl cacheControl = decision.cacheControl();
         assertThat(
                         cacheControl == null
                                 ? decision.refusal()
-                                : cacheControl.fresh() == ResponseCacheControl.ANONYMOUS
+                                : cacheControl.fresh() == ResponseCacheControl.UNSAID
                                         ? "unsaid"
                                         : "" + cacheControl.fresh())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aProhibitionCountsAfterAnyNumberOfDirectives() {
+        String many = IntStream.range(0, 100).mapToObj(i -> "x" + i).collect(Collectors.joining(","));
+        assertThat(refusal(headers("Cache-Control", many + ",private"))).isEqualTo("private");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Pragma            | no-cache            | Server        | app                           | not-fresh
+            Pragma            | No-Cache, other     | Cache-Control | no-transform                  | not-fresh
+            Pragma            | no-cache            | Expires       | Thu, 18 Aug 2050 02:01:18 GMT | not-fresh
+            Pragma            | no-cache            | Cache-Control | max-age=60                    | ''
+            Pragma            | no-cache            | Cache-Control | public                        | ''
+            Pragma            | public              | Server        | app                           | ''
+            CDN-Cache-Control | No-Store            | Cache-Control | max-age=60                    | no-store
+            CDN-Cache-Control | max-age=60 private  | Server        | app                           | private
+            CDN-Cache-Control | max-age=soon        | Cache-Control | max-age=60                    | ''
+            """)
+    void prohibitionsInOtherHeadersCount(String name, String value, String other, String otherValue, String expected) {
+        assertThat(refusal(headers(name, value, other, otherValue))).isEqualTo(expected);
+    }
+
+    private static String refusal(MultiMap headers) {
+        return ResponseCachingPolicy.decide(200, headers, Credentials.NONE, POLICY, NOW)
+                .refusal();
     }
 
     @Test
@@ -124,7 +162,7 @@ public class ResponseCachingPolicyTest {
             """)
     void aResponseThatIsStaleOnArrivalIsNotStored(String control, String age, String refusal) {
         MultiMap headers = headers("Cache-Control", control, "Age", age);
-        assertThat(ResponseCachingPolicy.decide(200, headers, new Credentials(false, List.of(), List.of()), POLICY, NOW)
+        assertThat(ResponseCachingPolicy.decide(200, headers, Credentials.NONE, POLICY, NOW)
                         .refusal())
                 .isEqualTo(refusal == null ? "" : refusal);
     }

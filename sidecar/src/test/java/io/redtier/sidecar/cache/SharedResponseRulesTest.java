@@ -21,7 +21,7 @@ class SharedResponseRulesTest {
     private static CacheEntry policy(CacheMode mode) {
         return ResponseCachingPolicyTest.policy(CacheEntry.OnRedisFailure.Mode.Bypass)
                 .withHttp(
-                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), mode, List.of(), List.of(), false));
+                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), mode, List.of(), List.of(), List.of(), false));
     }
 
     /** @param lines separated by semicolons */
@@ -38,7 +38,11 @@ class SharedResponseRulesTest {
     }
 
     private static Credentials credentials(MultiMap headers, List<String> vary) {
-        return new CredentialHeaders(List.of("x-token"), List.of("X-Branch"), vary).find(headers);
+        return new CredentialHeaders(
+                        CredentialHeadersTest.http("'identityHeaders': ['X-Branch'], 'vary': "
+                                + vary.stream().map(name -> "'" + name + "'").toList()),
+                        CredentialHeadersTest.secret("X-Token"))
+                .find(headers);
     }
 
     /** What becomes of the answer to a request: stored, or why not. */
@@ -51,18 +55,18 @@ class SharedResponseRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
             # request          | answer                                 | OriginHeaders | Anonymous     | All
-            X-Any: a           | X-Any: b                               | unmarked      | stored        | stored
-            X-Any: a           | Cache-Control: max-age=60              | stored        | stored        | stored
-            X-Any: a           | Cache-Control: public                  | stored        | stored        | stored
-            X-Any: a           | Cache-Control: must-revalidate         | unmarked      | stored        | stored
-            X-Any: a           | Cache-Control: no-cache; ETag: "a"     | stored        | stored        | stored
-            X-Any: a           | CDN-Cache-Control: max-age=60          | stored        | stored        | stored
+            Accept: a          | X-Any: b                               | unmarked      | stored        | stored
+            Accept: a          | Cache-Control: max-age=60              | stored        | stored        | stored
+            Accept: a          | Cache-Control: public                  | stored        | stored        | stored
+            Accept: a          | Cache-Control: must-revalidate         | unmarked      | stored        | stored
+            Accept: a          | Cache-Control: no-cache; ETag: "a"     | stored        | stored        | stored
+            Accept: a          | CDN-Cache-Control: max-age=60          | stored        | stored        | stored
             Cookie: a          | X-Any: b                               | unmarked      | cookie        | stored
             Cookie: a          | ETag: "a"                              | unmarked      | cookie        | stored
             Cookie: a          | Cache-Control: must-revalidate         | unmarked      | cookie        | stored
             Cookie: a          | Cache-Control: no-cache; ETag: "a"     | cookie        | cookie        | stored
             Cookie: a          | Cache-Control: public                  | stored        | stored        | stored
-            Cookie: a          | Cache-Control: max-age=60              | stored        | stored        | stored
+            Cookie: a          | Cache-Control: max-age=60              | stored        | cookie        | stored
             Cookie: a          | Cache-Control: s-maxage=60             | stored        | stored        | stored
             Cookie: a          | Cache-Control: max-age=60, private     | private       | private       | private
             Cookie: a          | Vary: Accept, cookie                   | unmarked      | stored        | stored
@@ -71,20 +75,28 @@ class SharedResponseRulesTest {
             X-Forwarded-User: a| X-Any: b                               | unmarked      | x-forwarded-user | stored
             X-Amzn-Oidc-Data: a| X-Any: b                               | unmarked      | x-amzn-oidc-data | stored
             x-BRANCH: a        | X-Any: b                               | unmarked      | x-branch      | stored
-            X-Branch: a        | Cache-Control: max-age=60              | stored        | stored        | stored
-            X-Branches: a      | X-Any: b                               | unmarked      | stored        | stored
+            X-Branch: a        | Cache-Control: max-age=60              | stored        | x-branch      | stored
+            X-Branches: a      | X-Any: b                               | unmarked      | x-branches    | stored
             X-Forwarded-For: a | X-Any: b                               | unmarked      | stored        | stored
             X-Token: a         | X-Any: b                               | x-token       | x-token       | x-token
             X-Token: a         | Cache-Control: max-age=60              | x-token       | x-token       | x-token
-            X-Token: a         | Cache-Control: must-revalidate         | unmarked      | stored        | stored
+            X-Token: a         | Cache-Control: must-revalidate         | unmarked      | x-token       | stored
             X-Token: a         | Cache-Control: s-maxage=60             | stored        | stored        | stored
             X-Token: a         | Cache-Control: public                  | stored        | stored        | stored
             X-Token: a         | Vary: X-Token                          | unmarked      | stored        | stored
             X-Token: a; TE: b  | Vary: TE                               | x-token       | x-token       | x-token
             Authorization: a   | X-Any: b                               | authorization | authorization | authorization
             Authorization: a   | Cache-Control: max-age=60              | authorization | authorization | authorization
-            Authorization: a   | Cache-Control: must-revalidate         | unmarked      | stored        | stored
+            Authorization: a   | Cache-Control: must-revalidate         | unmarked      | authorization | stored
             Authorization: a   | Cache-Control: public, max-age=60      | stored        | stored        | stored
+            X-Any: a           | Cache-Control: max-age=60              | stored        | x-any         | stored
+            X-Any: a           | Cache-Control: no-cache; ETag: "a"     | x-any         | x-any         | stored
+            X-Any: a           | Cache-Control: public                  | stored        | stored        | stored
+            X-Any: a           | Vary: X-Any                            | unmarked      | stored        | stored
+            X-Any: a; Cookie: a| Vary: Cookie                           | unmarked      | x-any         | stored
+            Cookie: a          | Cache-Control: s-maxage=0; ETag: "a"   | stored        | cookie        | stored
+            Cookie: a          | CDN-Cache-Control: max-age=60          | stored        | cookie        | stored
+            Cookie: a          | CDN-Cache-Control: max-age=60; Cache-Control: public| stored        | stored        | stored
             """)
     void whatIsStored(String request, String answer, String originHeaders, String anonymous, String all) {
         assertThat(stored(request, answer, CacheMode.OriginHeaders)).isEqualTo(originHeaders);
@@ -94,9 +106,11 @@ class SharedResponseRulesTest {
     }
 
     @Test
-    void expiresMarksAResponseAsShared() {
+    void expiresMarksAResponseAsSharedOnlyWithOriginHeaders() {
         assertThat(stored("Cookie: a", "Expires: " + FUTURE, CacheMode.OriginHeaders))
                 .isEqualTo("stored");
+        assertThat(stored("Cookie: a", "Expires: " + FUTURE, CacheMode.Anonymous))
+                .isEqualTo("cookie");
         assertThat(stored("Cookie: a", "Expires: 0; ETag: \"a\"", CacheMode.Anonymous))
                 .isEqualTo("cookie");
     }
@@ -107,7 +121,7 @@ class SharedResponseRulesTest {
                 credentials(headers("Cookie: a; Authorization: b"), List.of("authorization", "cookie"));
         assertThat(credentials).isEqualTo(Credentials.NONE);
         assertThat(credentials(headers("Cookie: a; Authorization: b"), List.of("authorization")))
-                .isEqualTo(new Credentials(false, List.of(), List.of("cookie")));
+                .isEqualTo(new Credentials(false, List.of(), List.of("cookie"), List.of()));
     }
 
     private static String refusal(String request, CachedResponse stored, CacheMode mode) {
@@ -125,11 +139,11 @@ class SharedResponseRulesTest {
     @Test
     void anonymousResponsesAreSharedAmongAnonymousClients() {
         CachedResponse page = stored("X-Any: b", CacheMode.Anonymous);
-        assertThat(refusal("X-Any: a", page, CacheMode.Anonymous)).isEmpty();
+        assertThat(refusal("Accept: a", page, CacheMode.Anonymous)).isEmpty();
         assertThat(refusal("Cookie: a", page, CacheMode.Anonymous)).isEqualTo("cookie");
         assertThat(refusal("Authorization: a", page, CacheMode.All)).isEqualTo("authorization");
         assertThat(refusal("Cookie: a", page, CacheMode.All)).isEmpty();
-        assertThat(refusal("X-Any: a", page, CacheMode.OriginHeaders))
+        assertThat(refusal("Accept: a", page, CacheMode.OriginHeaders))
                 .as("a stricter mode counts for what is stored already")
                 .isEqualTo("unmarked");
     }
@@ -145,23 +159,5 @@ class SharedResponseRulesTest {
                         stored("Cache-Control: must-revalidate", CacheMode.Anonymous),
                         CacheMode.Anonymous))
                 .isEqualTo("cookie");
-    }
-
-    /** As sidecars wrote it that did not look at cookies, and as mode All writes it. */
-    @Test
-    void responsesOfUnknownClientsAreNotShared() {
-        CachedResponse page = stored("X-Any: b", CacheMode.All);
-        assertThat(page.cacheControl().fresh()).isEqualTo(ResponseCacheControl.UNSAID);
-        assertThat(refusal("X-Any: a", page, CacheMode.Anonymous)).isEqualTo("unmarked");
-        assertThat(refusal("X-Any: a", page, CacheMode.All)).isEmpty();
-    }
-
-    @Test
-    void earlierSidecarsUseThePolicysTtlForAnonymousResponses() {
-        CachedResponse page = stored("X-Any: b", CacheMode.Anonymous);
-        long longest = policy(null).ttl().toMillis();
-        // They take the lesser of what the app says and the policy's ttl.
-        assertThat(Math.min(page.cacheControl().fresh(), longest)).isEqualTo(longest);
-        assertThat(Freshness.lifetime(page, policy(null))).isEqualTo(longest);
     }
 }

@@ -69,7 +69,7 @@ final class SidecarPolicies {
                         List.of(paths),
                         List.of(),
                         HttpCaching.CacheMode.All,
-                        List.of(),
+                        List.of(), List.of(),
                         List.of(),
                         false));
     }

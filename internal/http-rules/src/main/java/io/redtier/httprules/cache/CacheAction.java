@@ -54,7 +54,7 @@ public enum CacheAction {
                         || namesHeaders(headers)
                         || hasUnderscores(headers)
                         || RequestCacheControl.of(headers).noStore()
-                        || headers.contains(HttpHeaders.UPGRADE)
+                        || asksForWebSocket(headers)
                         || hasAny(headers, PARTIAL)
                         || hasAny(headers, OVERRIDES)
                         || isAmbiguous(query < 0 ? target : target.substring(0, query), path)
@@ -74,6 +74,13 @@ public enum CacheAction {
                 || (length == null
                         ? version == HttpVersion.HTTP_2 && headers.contains(HttpHeaders.CONTENT_TYPE)
                         : !length.equals("0"));
+    }
+
+    /** The sidecar removes every other {@code Upgrade}, so the app answers as it would without the header. */
+    private static boolean asksForWebSocket(MultiMap headers) {
+        return headers.contains(HttpHeaders.UPGRADE)
+                && headers.getAll(HttpHeaders.UPGRADE).stream()
+                        .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("websocket"));
     }
 
     private static boolean hasAny(MultiMap headers, List<CharSequence> names) {

@@ -5,35 +5,66 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * Parses the directives of {@code Cache-Control} (RFC 9111, section 5.2). Of a directive that is there twice the first counts;
- * what can't be read is left out, and a number that can't be read is 0, so that the response is stale. Immutable.
+ * Parses the directives of {@code Cache-Control} (RFC 9111, section 5.2). The first of two equal directives counts, and an
+ * unreadable number is 0, so that the response is stale. A malformed header keeps every prohibition that it mentions.
+ * Immutable.
  *
- * @param values   arguments by name in lower case, without quotes; empty where there is none
- * @param targeted whether they are for caches like this one alone, so that {@code Expires} does not count beside them
+ * @param values    the arguments by name in lower case, without quotes; empty for a directive without an argument
+ * @param targeted  whether the directives are only for caches like this one, so that {@code Expires} does not apply
+ * @param malformed whether a part of the header is not a directive, so that the sender's intent is unknown
  */
-public record CacheControlParser(Map<String, String> values, boolean targeted) {
+public record CacheControlParser(Map<String, String> values, boolean targeted, boolean malformed) {
     private static final int MAX_DIRECTIVES = 64;
-    /** As long as for ever: RFC 9111, section 1.2.2. */
+    /** Stands for an unlimited time: RFC 9111, section 1.2.2. */
     private static final long LONGEST_SECONDS = 1L << 31;
 
-    /** Those of a response that are for this cache. */
+    private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]";
+    private static final Pattern DIRECTIVE =
+            Pattern.compile(TOKEN + "++(\\s*+=\\s*+(\"([^\"\\\\]++|\\\\.)*+\"|" + TOKEN + "*+))?");
+    private static final List<String> PROHIBITIONS = List.of("no-store", "no-cache", "private");
+
+    /** Returns the directives of a response that apply to this cache. */
     public static CacheControlParser ofResponse(MultiMap headers) {
-        return TargetedDirectives.of(headers).orElseGet(() -> of(headers.getAll("Cache-Control")));
+        return TargetedDirectives.of(headers).orElseGet(() -> {
+            CacheControlParser general = of(headers.getAll("Cache-Control"));
+            boolean allows = general.has("max-age") || general.has("s-maxage") || general.has("public");
+            return general.withProhibitionsOf(headers.getAll(TargetedDirectives.NAME))
+                    .withProhibitionsOf(allows ? List.of() : headers.getAll("Pragma"));
+        });
     }
 
     /** @param headers the values of {@code Cache-Control}, in the order of their headers */
     public static CacheControlParser of(List<String> headers) {
         Map<String, String> values = new HashMap<>();
+        boolean malformed = false;
         for (String header : headers) {
-            for (int from = 0; from < header.length() && values.size() < MAX_DIRECTIVES; ) {
+            int from = 0;
+            while (from < header.length() && values.size() < MAX_DIRECTIVES) {
                 int end = end(header, from);
-                add(values, header.substring(from, end));
+                String directive = header.substring(from, end).strip();
+                malformed |=
+                        !directive.isEmpty() && !DIRECTIVE.matcher(directive).matches();
+                add(values, directive);
                 from = end + 1;
             }
+            malformed |= from < header.length();
         }
-        return new CacheControlParser(Map.copyOf(values), false);
+        return new CacheControlParser(Map.copyOf(values), false, malformed)
+                .withProhibitionsOf(malformed ? headers : List.of());
+    }
+
+    /** Adds the prohibitions that occur anywhere in these header values. */
+    private CacheControlParser withProhibitionsOf(List<String> headers) {
+        if (headers.isEmpty()) {
+            return this;
+        }
+        String text = String.join(",", headers).toLowerCase(Locale.ROOT);
+        Map<String, String> all = new HashMap<>(values);
+        PROHIBITIONS.stream().filter(text::contains).forEach(name -> all.putIfAbsent(name, ""));
+        return new CacheControlParser(Map.copyOf(all), targeted, malformed);
     }
 
     /** Where a directive ends: at a comma that stands in no quotes. */

@@ -12,7 +12,6 @@ import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +34,6 @@ public record CachePreview(
             PolicyDocument document, HttpMethod method, String target, MultiMap headers) {
         String path = Requests.path(new RequestTarget(target).rawPath());
         List<String> segments = PathPattern.split(path);
-        Set<String> secrets = IdentityHeaders.secrets(document.limits().values());
         for (Map.Entry<String, CacheEntry> cache : document.caches().entrySet()) {
             HttpCaching http = cache.getValue().http();
             if (http != null && http.paths().stream().map(PathPattern::of).anyMatch(one -> one.matches(segments))) {
@@ -43,25 +41,18 @@ public record CachePreview(
                         cache.getKey(),
                         cache.getValue(),
                         CacheAction.of(http, method, HttpVersion.HTTP_1_1, target, path, headers),
-                        new CredentialHeaders(
-                                        secrets,
-                                        IdentityHeaders.of(
-                                                http.identityHeaders(),
-                                                document.limits().values()),
-                                        http.vary())
-                                .find(headers),
+                        new CredentialHeaders(http, document.limits().values()).find(headers),
                         KeyQuery.of(http, document.limits().values()).ignoredIn(new RequestTarget(target).rawQuery())));
             }
         }
         return Optional.empty();
     }
 
-    /** Returns the names of the headers that identify the sender, in lower case. */
+    /** Returns the names of the headers that may identify the sender, in lower case. */
     public List<String> identifying() {
         List<String> authorization = credentials.authorized() ? List.of("authorization") : List.of();
-        return Stream.of(authorization, credentials.secrets(), credentials.others())
+        return Stream.of(authorization, credentials.secrets(), credentials.identities(), credentials.unknown())
                 .flatMap(List::stream)
-                .distinct()
                 .toList();
     }
 

@@ -1,69 +1,86 @@
 package io.redtier.httprules.cache;
 
+import io.netty.handler.codec.DefaultHeaders;
+import io.netty.handler.codec.UnsupportedValueConverter;
+import io.netty.util.AsciiString;
+import io.redtier.runtime.document.HttpCaching;
+import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.vertx.core.MultiMap;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the credentials of requests for one cache. Built once per policy document, so that a request takes one pass over
- * its headers, however many names are known. Immutable.
+ * Finds the headers that may identify the sender of a request, for one cache. Built once per policy document, so that a
+ * request takes one pass over its headers. Immutable.
  */
 public final class CredentialHeaders {
-    private static final int BUCKETS = 32;
+    private static final int BUCKETS = 128;
 
     private enum Kind {
-        AUTHORIZATION,
-        SECRET,
+        NEUTRAL,
         IDENTITY,
-        IDENTITY_PREFIX
+        SECRET,
+        AUTHORIZATION,
+        UNKNOWN
     }
 
-    private record Known(String name, Kind kind) {
-        boolean matches(String header) {
-            return (header.length() == name.length() || kind == Kind.IDENTITY_PREFIX)
-                    && header.regionMatches(true, 0, name, 0, name.length());
+    /** Netty's map ignores the case of names without copying them. */
+    private static final class Kinds extends DefaultHeaders<CharSequence, Kind, Kinds> {
+        Kinds() {
+            super(AsciiString.CASE_INSENSITIVE_HASHER, UnsupportedValueConverter.instance(), name -> {}, BUCKETS);
         }
     }
 
-    private final Known[][] buckets = new Known[BUCKETS][];
-    private final List<String> vary;
+    private final Kinds kinds = new Kinds();
     private final String fingerprint;
 
-    /**
-     * @param secrets see {@link IdentityHeaders#secrets}
-     * @param listed  the cache's {@code identityHeaders}
-     * @param vary    names of the headers that are part of every key
-     */
-    public CredentialHeaders(Collection<String> secrets, List<String> listed, List<String> vary) {
-        SortedSet<String> identities = new TreeSet<>(IdentityHeaders.COMMON);
-        listed.forEach(name -> identities.add(name.toLowerCase(Locale.ROOT)));
-        identities.remove("authorization");
-        List<Known> all = new ArrayList<>(List.of(new Known("authorization", Kind.AUTHORIZATION)));
-        new TreeSet<>(secrets).forEach(name -> all.add(new Known(name, Kind.SECRET)));
-        identities.forEach(name -> all.add(new Known(name, Kind.IDENTITY)));
-        IdentityHeaders.COMMON_PREFIXES.forEach(name -> all.add(new Known(name, Kind.IDENTITY_PREFIX)));
-        for (int i = 0; i < BUCKETS; i++) {
-            int bucket = i;
-            buckets[i] =
-                    all.stream().filter(known -> bucket(known.name) == bucket).toArray(Known[]::new);
+    /** @param limits those of the workload, which name its tokens and secrets */
+    public CredentialHeaders(HttpCaching cache, Collection<LimitEntry> limits) {
+        // A later line overrides an earlier one.
+        SortedMap<String, Kind> all = new TreeMap<>();
+        put(all, NeutralHeaders.ALL, Kind.NEUTRAL);
+        put(all, cache.neutralHeaders(), Kind.NEUTRAL);
+        put(all, List.of("cookie"), Kind.IDENTITY);
+        put(all, cache.identityHeaders(), Kind.IDENTITY);
+        put(all, secrets(limits), Kind.SECRET);
+        put(all, List.of("authorization"), Kind.AUTHORIZATION);
+        this.fingerprint = cache.cacheModeOrDefault() + " " + all;
+        put(all, cache.vary(), Kind.NEUTRAL);
+        all.forEach(kinds::add);
+    }
+
+    private static void put(Map<String, Kind> kinds, Collection<String> names, Kind kind) {
+        names.forEach(name -> kinds.put(name.toLowerCase(Locale.ROOT), kind));
+    }
+
+    /** Returns the headers that limits declare as a token or as a secret key part, in lower case. */
+    private static SortedSet<String> secrets(Collection<LimitEntry> limits) {
+        SortedSet<String> names = new TreeSet<>();
+        for (LimitEntry limit : limits) {
+            if (limit.jwt() != null) {
+                names.add(limit.jwt().header().toLowerCase(Locale.ROOT));
+            }
+            for (KeyPart part : limit.key()) {
+                if (part.secret() && part.from() == KeyPart.Source.Header) {
+                    names.add(part.name().toLowerCase(Locale.ROOT));
+                }
+            }
         }
-        this.vary = vary.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
-        this.fingerprint = new TreeSet<>(secrets) + " " + identities + " " + IdentityHeaders.COMMON_PREFIXES;
-    }
-
-    /** Many names begin with "x-", so the third character selects the bucket. Its lowest bits do not depend on case. */
-    private static int bucket(String name) {
-        return name.charAt(Math.min(2, name.length() - 1)) % BUCKETS;
+        // A policy marks an address as secret to keep it out of Redis. Behind a proxy, every request has one.
+        NeutralHeaders.CLIENT_ADDRESSES.forEach(names::remove);
+        return names;
     }
 
     /**
-     * Returns a string that differs for each set of known headers. Cache keys depend on it, because a response that was
-     * stored while a header was unknown may belong to one user.
+     * Returns a string that differs for each cache mode and each classification of headers. Cache keys depend on it, because
+     * a response that was stored under other rules may belong to one user.
      */
     public String fingerprint() {
         return fingerprint;
@@ -71,42 +88,28 @@ public final class CredentialHeaders {
 
     /** Returns the credentials among the headers of a request. */
     public Credentials find(MultiMap headers) {
-        Found found = null;
+        SortedMap<String, Kind> found = null;
         for (Map.Entry<String, String> header : headers) {
-            String name = header.getKey();
-            if (name.isEmpty()) {
-                continue;
-            }
-            for (Known known : buckets[bucket(name)]) {
-                if (known.matches(name)) {
-                    found = found == null ? new Found() : found;
-                    found.add(
-                            known.kind,
-                            known.kind == Kind.IDENTITY_PREFIX ? name.toLowerCase(Locale.ROOT) : known.name);
-                }
+            Kind kind = kinds.get(header.getKey(), Kind.UNKNOWN);
+            if (kind != Kind.NEUTRAL) {
+                found = found == null ? new TreeMap<>() : found;
+                found.put(header.getKey().toLowerCase(Locale.ROOT), kind);
             }
         }
-        return found == null ? Credentials.NONE : found.credentials();
+        return found == null
+                ? Credentials.NONE
+                : new Credentials(
+                        found.containsValue(Kind.AUTHORIZATION),
+                        names(found, Kind.SECRET),
+                        names(found, Kind.IDENTITY),
+                        names(found, Kind.UNKNOWN));
     }
 
-    private final class Found {
-        private final SortedSet<String> secrets = new TreeSet<>();
-        private final SortedSet<String> others = new TreeSet<>();
-        private boolean authorized;
-
-        void add(Kind kind, String name) {
-            if (vary.contains(name)) {
-                return;
-            }
-            switch (kind) {
-                case AUTHORIZATION -> authorized = true;
-                case SECRET -> secrets.add(name);
-                case IDENTITY, IDENTITY_PREFIX -> others.add(name);
-            }
-        }
-
-        Credentials credentials() {
-            return new Credentials(authorized, List.copyOf(secrets), List.copyOf(others));
-        }
+    private static List<String> names(SortedMap<String, Kind> found, Kind kind) {
+        return found.containsValue(kind)
+                ? found.keySet().stream()
+                        .filter(name -> found.get(name) == kind)
+                        .toList()
+                : List.of();
     }
 }

@@ -16,10 +16,10 @@ import org.greenbytes.http.sfv.StringItem;
 
 /**
  * Parses {@code CDN-Cache-Control}, which counts in place of {@code Cache-Control} and {@code Expires} (RFC 9213). Unlike
- * them it is a structured field: one mistake, and all of it is ignored. Pure functions.
+ * them it is a structured field: after one mistake, only its prohibitions apply. Pure functions.
  */
 public final class TargetedDirectives {
-    private static final String NAME = "CDN-Cache-Control";
+    static final String NAME = "CDN-Cache-Control";
     private static final Set<String> NUMBERS =
             Set.of("max-age", "s-maxage", "stale-while-revalidate", "stale-if-error");
 
@@ -47,7 +47,9 @@ public final class TargetedDirectives {
                 values.put(member.getKey(), text(value));
             }
         }
-        return values.isEmpty() ? Optional.empty() : Optional.of(new CacheControlParser(Map.copyOf(values), true));
+        return values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new CacheControlParser(Map.copyOf(values), true, false));
     }
 
     private static String text(ListElement<?> value) {

@@ -46,8 +46,12 @@ class WithheldResponsesTest {
                 """.formatted(http), CachePolicy.class));
     }
 
-    /** @param withheld in the last minute, by the cache of pages */
+    /** @param withheld the responses to requests with cookies in the last minute, of 100 requests for pages */
     private static PolicyStatus status(Policy policy, long withheld, PolicyStatus before) {
+        return status(policy, 100, withheld == 0 ? Map.of() : Map.of("cookie", withheld), before);
+    }
+
+    private static PolicyStatus status(Policy policy, long requests, Map<String, Long> withheldBy, PolicyStatus before) {
         assertThat(policy.validation().errors()).isEmpty();
         PolicyDocument document = PolicyDocument.of(
                         HELLO, Map.of(), policy.part().caches(), Map.of(), Map.of())
@@ -59,9 +63,9 @@ class WithheldResponsesTest {
                 null,
                 Map.of(
                         "pages",
-                        new CacheCounts(1, 1, 1, 0, withheld, Map.of(), 0, 0, 0, 0, 0),
+                        new CacheCounts(0, requests, 0, 0, 0, withheldBy, Map.of(), 0, 0, 0, 0, 0),
                         "products",
-                        new CacheCounts(1, 1, 1, 0, 5, Map.of(), 0, 0, 0, 0, 0)),
+                        new CacheCounts(1, 1, 1, 0, 5, Map.of("cookie", 5L), Map.of(), 0, 0, 0, 0, 0)),
                 Map.of(),
                 Set.of(),
                 List.of(),
@@ -95,7 +99,7 @@ class WithheldResponsesTest {
             assertThat(condition.getStatus()).isEqualTo("True");
             assertThat(condition.getReason()).isEqualTo("NotMarkedByApp");
             assertThat(condition.getMessage())
-                    .contains("Cache-Control: public", "set All in spec.caches.pages.http.cacheMode;");
+                    .contains("with Cookie are", "Cache-Control: public", "set All in spec.caches.pages.http.cacheMode;");
         });
         assertThat(Conditions.find(warned.getConditions(), "Accepted")
                         .orElseThrow()
@@ -109,5 +113,22 @@ class WithheldResponsesTest {
             Policy decided = policy("{paths: [\"/**\"], cacheMode: " + mode + "}");
             assertThat(condition(status(decided, 3, warned))).as(mode).isEmpty();
         }
+    }
+
+    @Test
+    void namesFrequentUnknownHeadersUntilTheyAreDeclaredOrGone() {
+        Policy anonymous = policy("{paths: [\"/**\"], cacheMode: Anonymous}");
+        Map<String, Long> headers = Map.of("x-edge", 90L, "x-app", 10L, "x-rare", 9L, "cookie", 10L, "no name", 50L);
+
+        PolicyStatus warned = status(anonymous, 100, headers, null);
+
+        assertThat(condition(warned)).hasValueSatisfying(condition -> {
+            assertThat(condition.getReason()).isEqualTo("UnknownHeaders");
+            assertThat(condition.getMessage()).contains("user: x-app, x-edge in spec.caches.pages.", "http.neutralHeaders");
+        });
+        assertThat(condition(status(anonymous, 0, Map.of(), warned))).as("without requests").isEqualTo(condition(warned));
+        assertThat(condition(status(anonymous, 100, Map.of(), warned))).as("without the headers").isEmpty();
+        Policy declared = policy("{paths: [\"/**\"], neutralHeaders: [X-Edge], vary: [X-App]}");
+        assertThat(condition(status(declared, 100, Map.of("x-edge", 90L, "x-app", 10L), warned))).isEmpty();
     }
 }
