@@ -1,5 +1,7 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.mask.Masks;
+
 /** Thrown when a loader threw a checked exception, which is the cause. Nothing was stored. */
 public final class CacheLoadException extends RuntimeException {
     /**
@@ -8,7 +10,10 @@ public final class CacheLoadException extends RuntimeException {
      * @param cause the loader's exception
      */
     public CacheLoadException(String cache, String key, Exception cause) {
-        super("the loader of cache \"" + cache + "\" failed for key \"" + key + "\": " + cause.getMessage(), cause);
+        super(
+                "the loader of cache \"" + cache + "\" failed for key \"" + Masks.text(key) + "\": "
+                        + cause.getMessage(),
+                cause);
     }
 
     /**

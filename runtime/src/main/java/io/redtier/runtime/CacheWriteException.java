@@ -1,5 +1,7 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.mask.Masks;
+
 /** Thrown when a writer threw a checked exception, which is the cause. Nothing is cached under the key. */
 public final class CacheWriteException extends RuntimeException {
     /**
@@ -8,6 +10,9 @@ public final class CacheWriteException extends RuntimeException {
      * @param cause the writer's exception
      */
     public CacheWriteException(String cache, String key, Exception cause) {
-        super("the writer of cache \"" + cache + "\" failed for key \"" + key + "\": " + cause.getMessage(), cause);
+        super(
+                "the writer of cache \"" + cache + "\" failed for key \"" + Masks.text(key) + "\": "
+                        + cause.getMessage(),
+                cause);
     }
 }

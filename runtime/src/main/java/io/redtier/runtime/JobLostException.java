@@ -1,5 +1,7 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.mask.Masks;
+
 /** Thrown when a worker gave no sign of life within the visibility timeout and another one has its job. */
 public final class JobLostException extends RuntimeException {
     /**
@@ -7,7 +9,7 @@ public final class JobLostException extends RuntimeException {
      * @param id    of the job
      */
     public JobLostException(String queue, String id) {
-        super("this worker lost job \"" + id + "\" of queue \"" + queue
+        super("this worker lost job \"" + Masks.jobId(id) + "\" of queue \"" + queue
                 + "\" because it sent no heartbeat within visibilityTimeout; call"
                 + " progress or extend more often, or increase visibilityTimeout");
     }

@@ -1,5 +1,7 @@
 package io.redtier.runtime;
 
+import io.redtier.runtime.mask.Masks;
+
 /** Thrown when another owner kept the lock. */
 public final class LockNotAcquiredException extends RuntimeException {
     /**
@@ -7,6 +9,6 @@ public final class LockNotAcquiredException extends RuntimeException {
      * @param key  its key
      */
     public LockNotAcquiredException(String lock, String key) {
-        super("lock \"" + lock + "\" of key \"" + key + "\" is held by another owner; try again later");
+        super("lock \"" + lock + "\" of key \"" + Masks.text(key) + "\" is held by another owner; try again later");
     }
 }

@@ -10,6 +10,7 @@ import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.load.CacheLoads;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScheduledCalls;
@@ -165,7 +166,7 @@ public final class CacheWorkers implements AutoCloseable {
                 result.cancel(false);
             } catch (Throwable e) {
                 // Errors, too, must reach the caller that waits for the result.
-                LOG.warn("{} failed: {}", name, FailureText.of(e));
+                LOG.warn("{} failed: {}", name, Masks.text(FailureText.of(e)));
                 result.completeExceptionally(e);
             }
         };

@@ -8,6 +8,7 @@ import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.mask.Masks;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -131,7 +132,7 @@ final class Refresher {
             LOG.warn(
                     "cache \"{}\" could not refresh a value; the old value is served until it expires: {}",
                     snapshot.name(),
-                    FailureText.of(cause));
+                    Masks.text(FailureText.of(cause)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.identity;
 
 import io.redtier.runtime.Time;
+import io.redtier.runtime.mask.Masks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -79,14 +80,15 @@ final class RemoteKeys implements KeySource, AutoCloseable {
             PublicKeys loaded = download.run();
             if (keys == null || !keys.byText().keySet().equals(loaded.byText().keySet())) {
                 keys = loaded;
-                LOG.info("loaded {} signing keys from {}", loaded.byText().size(), download.url());
+                LOG.info("loaded {} signing keys from {}", loaded.byText().size(), Masks.text(download.url()));
             }
             error = loaded.byText().isEmpty() ? NO_KEYS : null;
         } catch (IOException | RuntimeException e) {
-            error = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+            error = Objects.requireNonNullElse(
+                    Masks.text(e.getMessage()), e.getClass().getSimpleName());
         }
         if (error != null && !error.equals(previous)) {
-            LOG.warn("cannot load signing keys from {}: {}", download.url(), error);
+            LOG.warn("cannot load signing keys from {}: {}", Masks.text(download.url()), error);
         }
         lastAttempt = System.nanoTime();
         firstAttempt.countDown();

@@ -28,7 +28,7 @@ final class DecisionMeters {
             counter(limit.name(), result).increment();
             taps.decided(limit);
             if (!limit.within()) {
-                rejectedKeys.add(limit.name(), limit.subject());
+                rejectedKeys.add(limit.name(), limit.policy().key(), limit.subject());
             }
         }
         if (decision.degraded()) {

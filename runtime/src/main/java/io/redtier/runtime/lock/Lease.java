@@ -6,6 +6,7 @@ import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
@@ -123,7 +124,7 @@ final class Lease implements LockHandle, ManualLease {
         @Override
         protected long onReply(Object reply) {
             if (reply instanceof RedisUnavailableException e) {
-                LOG.debug("the lease of {} could not be renewed yet: {}", key(), e.getMessage());
+                LOG.debug("the lease of {} could not be renewed yet: {}", maskedKey(), e.getMessage());
                 expiryCheck();
                 return checkHeld() ? Math.min(third(), RETRY_NANOS) : -1;
             }
@@ -248,8 +249,8 @@ final class Lease implements LockHandle, ManualLease {
         checkHeld();
     }
 
-    private String key() {
-        return held.lock().key();
+    private String maskedKey() {
+        return Masks.text(held.lock().key());
     }
 
     private void lose(String reason) {
@@ -263,7 +264,7 @@ final class Lease implements LockHandle, ManualLease {
         }
         notifyOwner(listener);
         meters.count("lost");
-        LOG.warn("the lock {} was lost: {}", key(), reason);
+        LOG.warn("the lock {} was lost: {}", maskedKey(), reason);
     }
 
     /** In its own thread: renewals must not wait for it. */
@@ -343,7 +344,7 @@ final class Lease implements LockHandle, ManualLease {
         }
         last.previous().forEach(previous -> inRedis.release(previous, last.owner()));
         if (!inRedis.release(last.lock(), last.owner()) && now - last.deadline() > 0) {
-            LOG.warn("the lock {} expired before it was released; its lease may be too short", key());
+            LOG.warn("the lock {} expired before it was released; its lease may be too short", maskedKey());
         }
     }
 }

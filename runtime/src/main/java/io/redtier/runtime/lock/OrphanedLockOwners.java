@@ -1,6 +1,7 @@
 package io.redtier.runtime.lock;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScheduledCalls;
@@ -73,7 +74,10 @@ final class OrphanedLockOwners {
         try {
             return lock.release(owner);
         } catch (RedisUnavailableException e) {
-            LOG.warn("the lock {} will be released when Redis is available again: {}", lock.key(), e.getMessage());
+            LOG.warn(
+                    "the lock {} will be released when Redis is available again: {}",
+                    Masks.text(lock.key()),
+                    e.getMessage());
             add(lock, owner);
             return true;
         }

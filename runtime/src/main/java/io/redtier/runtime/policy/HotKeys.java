@@ -1,5 +1,6 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.mask.Masks;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -83,7 +84,7 @@ public final class HotKeys {
         return steps.peekLast();
     }
 
-    /** Returns the estimated reads of the hottest keys. Long keys are truncated. */
+    /** Returns the estimated reads of the hottest keys. Credentials are masked, and long keys are truncated. */
     synchronized Map<String, Long> top() {
         currentStep();
         Map<String, Long> reads = new HashMap<>();
@@ -95,7 +96,7 @@ public final class HotKeys {
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(TOP)
-                .collect(Collectors.toMap(key -> truncated(key.getKey()), Map.Entry::getValue, Math::max));
+                .collect(Collectors.toMap(key -> truncated(Masks.text(key.getKey())), Map.Entry::getValue, Math::max));
     }
 
     private static String truncated(String key) {

@@ -1,10 +1,13 @@
 package io.redtier.runtime.policy;
 
+import io.redtier.runtime.document.LimitEntry.KeyPart;
+import io.redtier.runtime.mask.Masks;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,11 +34,11 @@ public final class RejectedKeys {
     }
 
     /** Counts a rejection, also one that mode {@code Shadow} let pass. */
-    public void add(String limit, String subject) {
-        limits.computeIfAbsent(limit, name -> new Recent()).add(nanoTime.getAsLong(), subject);
+    public void add(String limit, List<KeyPart> key, String subject) {
+        limits.computeIfAbsent(limit, name -> new Recent()).add(nanoTime.getAsLong(), key, subject);
     }
 
-    /** Minimum number of rejections of the top subjects, by limit. */
+    /** Returns the minimum number of rejections of the top subjects, by limit. Credentials are masked. */
     Map<String, Map<String, Long>> top() {
         long now = nanoTime.getAsLong();
         Map<String, Map<String, Long>> top = new TreeMap<>();
@@ -60,12 +63,15 @@ public final class RejectedKeys {
     private static final class Recent {
         private final Deque<Slot> slots = new ArrayDeque<>();
 
-        private record Slot(long since, SpaceSaving subjects) {}
+        /** @param key the limit's key when these subjects were counted, which decides how they are masked */
+        private record Slot(long since, List<KeyPart> key, SpaceSaving subjects) {}
 
-        synchronized void add(long now, String subject) {
+        synchronized void add(long now, List<KeyPart> key, String subject) {
             forget(now);
-            if (slots.isEmpty() || now - slots.peekLast().since() >= STEP) {
-                slots.addLast(new Slot(now, new SpaceSaving(COUNTERS)));
+            if (slots.isEmpty()
+                    || now - slots.peekLast().since() >= STEP
+                    || !slots.peekLast().key().equals(key)) {
+                slots.addLast(new Slot(now, key, new SpaceSaving(COUNTERS)));
             }
             slots.peekLast().subjects().add(subject, 1);
         }
@@ -73,8 +79,9 @@ public final class RejectedKeys {
         synchronized Map<String, Long> counts(long now) {
             forget(now);
             Map<String, Long> sum = new HashMap<>();
-            slots.forEach(
-                    slot -> slot.subjects().atLeast().forEach((name, count) -> sum.merge(name, count, Long::sum)));
+            slots.forEach(slot -> slot.subjects()
+                    .atLeast()
+                    .forEach((name, count) -> sum.merge(Masks.subject(slot.key(), name), count, Long::sum)));
             return sum;
         }
 

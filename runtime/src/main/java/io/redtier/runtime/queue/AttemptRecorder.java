@@ -2,6 +2,7 @@ package io.redtier.runtime.queue;
 
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.RetryLaterException;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.JobErrors.Stop;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.ReturnedJobs.Postponement;
@@ -88,10 +89,10 @@ final class AttemptRecorder {
         LOG.warn(
                 "attempt {} of job {} of queue \"{}\" {}: {}",
                 job.attempt(),
-                job.id(),
+                Masks.jobId(job.id()),
                 work.queue(),
                 end == AttemptEnd.DEAD ? "failed permanently" : spared ? "was returned to the queue" : "failed",
-                text);
+                Masks.text(text));
         logStackTrace(end, error);
         return true;
     }
@@ -101,13 +102,16 @@ final class AttemptRecorder {
         try {
             if (end == AttemptEnd.DEAD && !job.timedOut() && !work.isAsync() && !(error instanceof UnreadablePayload)) {
                 LOG.warn(
-                        "job {} of queue \"{}\" is a dead letter because of this error", job.id(), work.queue(), error);
+                        "job {} of queue \"{}\" is a dead letter because of this error",
+                        Masks.jobId(job.id()),
+                        work.queue(),
+                        error);
             } else {
-                LOG.debug("job {} failed with this error", job.id(), error);
+                LOG.debug("job {} failed with this error", Masks.jobId(job.id()), error);
             }
         } catch (RuntimeException e) {
             // The attempt is already recorded, so an exception that cannot be printed must not cause a retry.
-            LOG.debug("the error of job {} cannot be printed", job.id());
+            LOG.debug("the error of job {} cannot be printed", Masks.jobId(job.id()));
         }
     }
 }

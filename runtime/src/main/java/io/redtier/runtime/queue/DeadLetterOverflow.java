@@ -1,5 +1,6 @@
 package io.redtier.runtime.queue;
 
+import io.redtier.runtime.mask.Masks;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ final class DeadLetterOverflow {
                             + " retry or discard the dead letters, or raise maxDeadLetters",
                     queue,
                     site.policy().maxDeadLetters(),
-                    id);
+                    Masks.jobId(id));
         }
     }
 

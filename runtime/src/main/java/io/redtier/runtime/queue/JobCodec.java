@@ -6,6 +6,7 @@ import io.redtier.runtime.NewJob;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.PayloadJson;
+import io.redtier.runtime.mask.Masks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,9 +45,10 @@ final class JobCodec<T> {
     QueueStore.Sent encode(NewJob<? extends T> job) {
         byte[] payload = json.write(job.payload());
         if (payload.length > LARGEST_PAYLOAD) {
-            throw new IllegalArgumentException("the payload of job \"" + job.id() + "\" for queue \"" + queue + "\" is "
-                    + payload.length + " bytes as JSON, but the maximum is " + LARGEST_PAYLOAD
-                    + "; store the data elsewhere and enqueue a reference to it");
+            throw new IllegalArgumentException(
+                    "the payload of job \"" + Masks.jobId(job.id()) + "\" for queue \"" + queue + "\" is "
+                            + payload.length + " bytes as JSON, but the maximum is " + LARGEST_PAYLOAD
+                            + "; store the data elsewhere and enqueue a reference to it");
         }
         return new QueueStore.Sent(job.id(), payload, job.delay());
     }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.queue;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class JobLease {
                 unsent.compareAndSet(extension, null);
             }
         } catch (RedisUnavailableException e) {
-            LOG.debug("job {} could not be extended yet", job.id(), e);
+            LOG.debug("job {} could not be extended yet", Masks.jobId(job.id()), e);
         }
     }
 

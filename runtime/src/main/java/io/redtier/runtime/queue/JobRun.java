@@ -4,6 +4,7 @@ import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
 import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.JobReturnedException;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.JobErrors.Stop;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
@@ -128,7 +129,7 @@ final class JobRun<T> {
         work.meters().lost();
         LOG.warn(
                 "job {} of queue \"{}\" finished after it had been reassigned to another worker",
-                claimed.id(),
+                Masks.jobId(claimed.id()),
                 work.queue());
     }
 
@@ -202,7 +203,7 @@ final class JobRun<T> {
                 if (abandoned || refused || now - end >= 0 || !Sleep.forMillis(PAUSE_MILLIS)) {
                     LOG.warn(
                             "the result of job {} of queue \"{}\" could not be recorded in Redis: {}",
-                            claimed.id(),
+                            Masks.jobId(claimed.id()),
                             work.queue(),
                             e.getMessage());
                     return false;

@@ -12,6 +12,7 @@ import io.redtier.runtime.Workers;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.json.PayloadFormat;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.queue.QueueStore.Sent;
@@ -176,7 +177,11 @@ public final class StreamQueue<T> implements Queue<T> {
         try {
             payload = job.payload() == null ? null : codec.decode(job.payload());
         } catch (IOException e) {
-            LOG.debug("cannot decode the payload of job {} of queue \"{}\": {}", job.id(), name, e.getMessage());
+            LOG.debug(
+                    "cannot decode the payload of job {} of queue \"{}\": {}",
+                    Masks.jobId(job.id()),
+                    name,
+                    e.getMessage());
         }
         return new JobInfo<>(
                 job.id(),

@@ -3,6 +3,7 @@ package io.redtier.runtime.queue;
 import static io.redtier.runtime.redis.ScriptValues.bytes;
 
 import io.redtier.runtime.json.UnreadableData;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Script;
@@ -55,7 +56,7 @@ final class UnreadableJobs {
             LOG.warn(
                     "job {} of queue \"{}\" waits up to {} hours for an instance that can read it: {};"
                             + " if no rolling update is in progress, deploy workers with the producer's payload class",
-                    job.id(),
+                    Masks.jobId(job.id()),
                     queue,
                     UnreadableData.MAX_WAIT.toHours(),
                     reason);

@@ -4,6 +4,7 @@ import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisData;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.Subscription.Topic;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,8 @@ public final class PrefixedData implements RedisData {
             String reply =
                     e.getCause() == null ? "" : String.valueOf(e.getCause().getMessage());
             if (reply.contains("WRONGTYPE") || reply.contains("not an integer")) {
-                throw new IllegalStateException(who + " another data type; use another name, or delete the key", e);
+                throw new IllegalStateException(
+                        Masks.text(who) + " another data type; use another name, or delete the key", e);
             }
             throw e;
         }
@@ -229,8 +231,8 @@ public final class PrefixedData implements RedisData {
             if (listener == null) {
                 throw new IllegalArgumentException("the listener of " + key.name() + " must not be null");
             }
-            Subscription subscription =
-                    Subscription.start("redtier-channel-" + key.name(), key::topic, new Subscription.Listener() {
+            Subscription subscription = Subscription.start(
+                    "redtier-channel-" + Masks.text(key.name()), key::topic, new Subscription.Listener() {
                         private boolean before;
 
                         @Override

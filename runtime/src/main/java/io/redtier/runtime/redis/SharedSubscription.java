@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.mask.Masks;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,7 +120,10 @@ final class SharedSubscription implements AutoCloseable {
     private synchronized void refuse(String reason) {
         unconfirmed.stream().findFirst().ifPresent(channel -> {
             refused.put(channel, System.nanoTime());
-            LOG.warn("cannot subscribe to channel {}, so waiting threads poll once per second: {}", channel, reason);
+            LOG.warn(
+                    "cannot subscribe to channel {}, so waiting threads poll once per second: {}",
+                    Masks.text(channel),
+                    reason);
         });
     }
 

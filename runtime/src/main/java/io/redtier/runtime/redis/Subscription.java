@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.flow.Backoff;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
@@ -41,7 +42,7 @@ public final class Subscription implements AutoCloseable {
 
         /** Handles an exception of this listener. Throwing it ends the subscription, which is then made again. */
         default void failed(String channel, RuntimeException e) {
-            LOG.error("a listener of channel {} failed; it still receives later messages", channel, e);
+            LOG.error("a listener of channel {} failed; it still receives later messages", Masks.text(channel), e);
         }
     }
 

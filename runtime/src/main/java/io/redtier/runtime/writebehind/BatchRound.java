@@ -10,6 +10,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.json.UnreadableData;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.writebehind.Partition.Ended;
 import io.redtier.runtime.writebehind.Partition.Entry;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
@@ -86,7 +87,7 @@ record BatchRound<T>(
                 LOG.info(
                         "a batch of cache \"{}\" failed, so its changes are written individually: {}",
                         site.cache(),
-                        FailureText.of(error));
+                        Masks.text(FailureText.of(error)));
                 untried.addAll(groups);
                 writeAlone(untried, failed, turn);
             }
@@ -122,7 +123,7 @@ record BatchRound<T>(
         LOG.warn(
                 "changes of cache \"{}\" cannot be written and remain pending: {}",
                 site.cache(),
-                FailureText.of(failed.values().iterator().next()));
+                Masks.text(FailureText.of(failed.values().iterator().next())));
         return Result.IN_DOUBT;
     }
 
@@ -250,9 +251,9 @@ record BatchRound<T>(
         count("dead", 1);
         LOG.error(
                 "the change to key {} of cache \"{}\" was moved to the dead letters: {}",
-                change.key(),
+                Masks.text(change.key()),
                 site.cache(),
-                shortened);
+                Masks.text(shortened));
         // It holds what was not written.
         values.invalidate(change.key());
         return true;

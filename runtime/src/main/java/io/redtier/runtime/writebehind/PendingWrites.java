@@ -11,6 +11,7 @@ import io.redtier.runtime.document.CacheEntry.WriteBehind;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.PayloadJson;
 import io.redtier.runtime.json.WholeJson;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.KeyLength;
@@ -240,9 +241,10 @@ public final class PendingWrites<T> {
         byte[] written = json.write(value);
         long largest = site.policy().storage().maxValueSize();
         if (written.length > largest) {
-            throw new IllegalArgumentException("the value of key \"" + key + "\" for cache \"" + cache + "\" is "
-                    + written.length + " bytes as JSON, but the maximum is " + largest
-                    + "; make the value smaller or increase storage.maxValueSize");
+            throw new IllegalArgumentException(
+                    "the value of key \"" + Masks.text(key) + "\" for cache \"" + cache + "\" is "
+                            + written.length + " bytes as JSON, but the maximum is " + largest
+                            + "; make the value smaller or increase storage.maxValueSize");
         }
         return written;
     }

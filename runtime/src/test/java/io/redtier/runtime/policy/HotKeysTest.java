@@ -35,10 +35,19 @@ class HotKeysTest {
         assertThat(keys.top()).isEmpty();
 
         for (int i = 0; i < 7; i++) {
-            keys.read("k".repeat(1000));
+            keys.read("k ".repeat(500));
         }
         keys.read("once");
-        assertThat(keys.top()).isEqualTo(Map.of("k".repeat(200), 7L));
+        assertThat(keys.top()).isEqualTo(Map.of("k ".repeat(100), 7L));
+    }
+
+    @Test
+    void masksCredentials() {
+        for (int i = 0; i < 7; i++) {
+            keys.read("/files?token=hunter2");
+        }
+
+        assertThat(keys.top()).isEqualTo(Map.of("/files?token=***f5", 7L));
     }
 
     @Test

@@ -68,8 +68,8 @@ class RecentCountsTest {
         count("redtier.limit.decisions", "limit", "per-user", "allowed", 5);
         count("redtier.limit.decisions", "limit", "per-user", "rejected", 2);
         count("redtier.limit.decisions", "limit", "per-ip", "shadow_rejected", 3);
-        counts.rejectedKeys().add("per-user", "ann");
-        counts.rejectedKeys().add("per-user", "ann");
+        counts.rejectedKeys().add("per-user", List.of(), "ann");
+        counts.rejectedKeys().add("per-user", List.of(), "ann");
         count("redtier.lock.calls", "lock", "payment", "acquired", 3);
 
         assertThat(counts.caches())

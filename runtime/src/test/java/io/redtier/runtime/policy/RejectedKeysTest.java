@@ -2,7 +2,9 @@ package io.redtier.runtime.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.document.LimitEntry.KeyPart;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -56,9 +58,17 @@ class RejectedKeysTest {
         assertThat(keys.top()).isEmpty();
     }
 
+    @Test
+    void masksEachSubjectByTheKeyThatProducedIt() {
+        keys.add("api", List.of(new KeyPart(KeyPart.Source.Header, "X-API-Key")), "hunter2");
+        keys.add("api", List.of(new KeyPart(KeyPart.Source.Claim, "sub")), "ann");
+
+        assertThat(keys.top()).containsEntry("api", Map.of("***f5", 1L, "ann", 1L));
+    }
+
     private void add(String limit, String subject, int times) {
         for (int i = 0; i < times; i++) {
-            keys.add(limit, subject);
+            keys.add(limit, List.of(), subject);
         }
     }
 }

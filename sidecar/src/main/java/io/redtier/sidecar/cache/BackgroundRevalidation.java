@@ -1,5 +1,6 @@
 package io.redtier.sidecar.cache;
 
+import io.redtier.runtime.mask.Masks;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
 import io.redtier.sidecar.http.AppAddress;
@@ -99,7 +100,7 @@ final class BackgroundRevalidation {
                     "cache \"{}\" keeps serving the old response of {}, because the app did not answer its revalidation within"
                             + " stampedeProtection.lease; raise the lease if the app needs longer",
                     cacheRequest.cacheRule().name(),
-                    cacheRequest.target().path());
+                    Masks.text(cacheRequest.target().path()));
         }
     }
 
@@ -143,7 +144,7 @@ final class BackgroundRevalidation {
         }
         LOG.warn(
                 "cannot revalidate the response of {}: {}",
-                cacheRequest.target().path(),
+                Masks.text(cacheRequest.target().path()),
                 UnreadableResponseException.of(failure).getMessage());
         TagInvalidation invalidation = cacheRules.tagInvalidation();
         return cacheContext

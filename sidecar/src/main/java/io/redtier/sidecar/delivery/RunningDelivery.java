@@ -3,6 +3,7 @@ package io.redtier.sidecar.delivery;
 import io.redtier.runtime.Job;
 import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.document.values.Durations;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.RunningJob;
 import io.redtier.sidecar.delivery.AppClient.Reply;
 import io.vertx.core.buffer.Buffer;
@@ -133,7 +134,7 @@ public final class RunningDelivery {
             job.extend();
         } catch (JobLostException e) {
             // Closing the connection would not stop the app, and the other deliveries may wait behind this one.
-            LOG.debug("job {} is lost, but still runs in the app", job.id(), e);
+            LOG.debug("job {} is lost, but still runs in the app", Masks.jobId(job.id()), e);
         } catch (RuntimeException e) {
             next = System.nanoTime() + AFTER_FAILED_EXTENSION.toNanos();
         } finally {

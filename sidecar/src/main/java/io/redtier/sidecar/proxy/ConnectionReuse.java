@@ -1,5 +1,6 @@
 package io.redtier.sidecar.proxy;
 
+import io.redtier.runtime.mask.Masks;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ public final class ConnectionReuse {
                     "the app sent more data than its response headers declared for {}, so each request gets"
                             + " a dedicated connection for {} minutes; make Content-Length count bytes, not"
                             + " characters, and send no body with 204 or 304 or in response to HEAD",
-                    target == null ? "no request" : target.split("\\?", 2)[0],
+                    target == null ? "no request" : Masks.text(target.split("\\?", 2)[0]),
                     SUSPENSION.toMinutes());
         }
     }

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.proxy;
 
+import io.redtier.runtime.mask.Masks;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
@@ -256,7 +257,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             LOG.warn(
                     "cannot read the app's response to {} {}: {}",
                     clientRequest.method(),
-                    clientRequest.path(),
+                    Masks.text(clientRequest.path()),
                     lastWarning);
         }
         return Future.failedFuture(failure);
