@@ -68,7 +68,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                    "io\\.redtier\\.runtime\\.(?!document\\.|contract\\.|protocol\\.|tls\\.|recording\\.format\\.|limit\\.SubjectUsage).*");
+                    "io\\.redtier\\.runtime\\.(?!document\\.|contract\\.|mask\\.|protocol\\.|tls\\.|recording\\.format\\.|limit\\.SubjectUsage).*");
 
     @ArchTest
     static final ArchRule REDISCLUSTERS_KNOW_NO_POLICIES = noClasses()

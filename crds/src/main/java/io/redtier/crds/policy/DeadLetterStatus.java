@@ -9,10 +9,11 @@ import lombok.Data;
 @Data
 public class DeadLetterStatus {
 
-    @JsonPropertyDescription("ID of the job. Omitted with reportTopKeys: false.")
+    @JsonPropertyDescription("ID of the job, with evident credentials masked. Omitted with reportTopKeys: false.")
     private String id;
 
-    @JsonPropertyDescription("The start of the error of the last attempt. Omitted with reportTopKeys: false.")
+    @JsonPropertyDescription(
+            "The start of the error of the last attempt, with credentials masked. Omitted with reportTopKeys: false.")
     private String error;
 
     @JsonPropertyDescription("Number of attempts.")

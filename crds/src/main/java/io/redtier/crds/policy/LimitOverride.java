@@ -15,7 +15,7 @@ import lombok.Data;
 public class LimitOverride {
 
     @JsonPropertyDescription(
-            "The subjects, that is, values of the key as status.limits[].topKeys shows them. Separate the parts of a key with a vertical bar. Write a secret key part as its hash, which kubectl redtier explain request shows.")
+            "The subjects, that is, values of the key as status.limits[].topKeys shows them, but without masks. Separate the parts of a key with a vertical bar. Write a secret key part as its hash, which kubectl redtier explain request shows.")
     @Required
     @Size(min = 1, max = 10000)
     private List<String> subjects;

@@ -10,7 +10,7 @@ import lombok.Data;
 @Data
 public class TopKey {
 
-    @JsonPropertyDescription("The rate limit key, for example a client address.")
+    @JsonPropertyDescription("The rate limit key, for example a client address. Credentials are masked with ***.")
     @Required
     private String key;
 

@@ -11,7 +11,7 @@ import lombok.Data;
 public class BigKey {
 
     @JsonPropertyDescription(
-            "The Redis key, truncated to 128 characters. Control characters and bytes that are not UTF-8 are written as hexadecimal escapes.")
+            "The Redis key, truncated to 128 characters. Credentials are masked with ***. Control characters and bytes that are not UTF-8 are written as hexadecimal escapes.")
     @Required
     private String key;
 

@@ -11,7 +11,7 @@ import lombok.Data;
 public class HotKey {
 
     @JsonPropertyDescription(
-            "The cache key without its prefix, truncated to 128 characters. Control characters are written as hexadecimal escapes.")
+            "The cache key without its prefix, truncated to 128 characters. Credentials are masked with ***. Control characters are written as hexadecimal escapes.")
     @Required
     private String key;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.migration.KeyDigests.Key;
+import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.protocol.InfoReply;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -174,7 +175,8 @@ final class Comparison {
         return !equal && unchanged && (ttl < 0 || ttl > CLOCK_SKEW.toMillis());
     }
 
-    static String printable(String name) {
+    static String printable(String key) {
+        String name = Masks.text(key);
         StringBuilder text = new StringBuilder("\"");
         for (int i = 0; i < name.length(); i++) {
             if (text.length() > LONGEST_NAME) {

@@ -39,11 +39,8 @@ final class RedisQueries {
                     .flatMap(Optional::stream)
                     .min(Duration::compareTo);
         }
-        status.setSubjectUsage(quotas.answer(
-                policy,
-                targets,
-                before,
-                request -> reporter.quotaReset(object, request, policy.options().topKeys())));
+        status.setSubjectUsage(
+                quotas.answer(policy, targets, before, request -> reporter.quotaReset(object, policy, request)));
         return recording;
     }
 }

@@ -1,5 +1,6 @@
 package io.redtier.operator.usage;
 
+import io.redtier.runtime.mask.Masks;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -21,9 +22,11 @@ public final class KeyNames {
         return printable(key.substring(0, Math.min(key.length(), MAX_BYTES)).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes invisible characters and bytes that are not UTF-8 as {@code \xNN}, as redis-cli does. */
+    /** Masks credentials, and writes invisible characters and bytes that are not UTF-8 as {@code \xNN}, as redis-cli does. */
     public static String printable(byte[] key) {
-        ByteBuffer bytes = ByteBuffer.wrap(key, 0, Math.min(key.length, MAX_BYTES));
+        // ISO 8859-1 maps each byte to one character and back.
+        String raw = new String(key, 0, Math.min(key.length, MAX_BYTES), StandardCharsets.ISO_8859_1);
+        ByteBuffer bytes = ByteBuffer.wrap(Masks.text(raw).getBytes(StandardCharsets.ISO_8859_1));
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         StringBuilder text = new StringBuilder();
         while (bytes.hasRemaining()) {

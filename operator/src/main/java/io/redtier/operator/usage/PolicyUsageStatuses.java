@@ -6,6 +6,7 @@ import io.redtier.crds.usage.PolicyUsageStatus;
 import io.redtier.crds.usage.UsageAdvice;
 import io.redtier.operator.usage.Owner.PolicyName;
 import io.redtier.operator.usage.StatusNoise.Shown;
+import io.redtier.runtime.mask.Masks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -59,7 +60,7 @@ public final class PolicyUsageStatuses {
         List<SizedKey> biggest = usage.biggest().getOrDefault(policy, List.of());
         if (keyNames && !biggest.isEmpty()) {
             status.setBiggestKeys(
-                    biggest.stream().map(PolicyUsageStatuses::bigKey).toList());
+                    biggest.stream().map(key -> bigKey(key.name(), key.bytes())).toList());
         }
         List<UsageAdvice> advice = usage.advice().stream()
                 .filter(one -> policy.source().equals(one.getPolicy())
@@ -68,18 +69,23 @@ public final class PolicyUsageStatuses {
         status.setAdvice(advice.isEmpty() ? null : advice);
         status.setLastSampled(usage.sampledAt().truncatedTo(ChronoUnit.SECONDS).toString());
         if (before != null && !changed(before, status, usage)) {
-            return Optional.of(keyNames ? before : withoutKeyNames(before));
+            return Optional.of(carriedOver(before, keyNames));
         }
         return owners.isEmpty() ? Optional.empty() : Optional.of(status);
     }
 
-    /** Returns a copy without the biggest keys. */
-    public static PolicyUsageStatus withoutKeyNames(PolicyUsageStatus status) {
+    /** Returns a copy of a stored entry, whose biggest keys are masked or omitted. */
+    public static PolicyUsageStatus carriedOver(PolicyUsageStatus status, boolean keyNames) {
         PolicyUsageStatus copy = new PolicyUsageStatus();
         copy.setCluster(status.getCluster());
         copy.setKeys(status.getKeys());
         copy.setMemoryBytes(status.getMemoryBytes());
         copy.setParts(status.getParts());
+        if (keyNames && status.getBiggestKeys() != null) {
+            copy.setBiggestKeys(status.getBiggestKeys().stream()
+                    .map(key -> bigKey(Masks.text(key.getKey()), key.getMemoryBytes()))
+                    .toList());
+        }
         copy.setAdvice(status.getAdvice());
         copy.setLastSampled(status.getLastSampled());
         return copy;
@@ -97,10 +103,10 @@ public final class PolicyUsageStatuses {
         return part;
     }
 
-    private static BigKey bigKey(SizedKey key) {
+    private static BigKey bigKey(String name, Long bytes) {
         BigKey shown = new BigKey();
-        shown.setKey(key.name());
-        shown.setMemoryBytes(key.bytes());
+        shown.setKey(name);
+        shown.setMemoryBytes(bytes);
         return shown;
     }
 

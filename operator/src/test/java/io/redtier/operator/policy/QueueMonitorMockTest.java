@@ -171,7 +171,7 @@ class QueueMonitorMockTest {
 
         List<DeadLetterStatus> page = ask("list", "0").getDeadLetters();
         assertThat(page).hasSize(50).allSatisfy(letter -> assertThat(letter.getError())
-                .isEqualTo("no mailbox"));
+                .isEqualTo("no mailbox at /send?token=***f5"));
         assertThat(ask("list", "50").getDeadLetters()).hasSize(10);
         assertThat(ask("discard", page.get(0).getId()).getProcessed()).isEqualTo(1);
         assertThat(ask("retry", page.get(0).getId()).getProcessed()).isZero();
@@ -229,7 +229,7 @@ class QueueMonitorMockTest {
                 .mapToObj(i -> NewJob.of(SECRET).withId("job/" + i))
                 .toList());
         try (Workers workers = mails.work(job -> {
-            throw new DoNotRetryException("no mailbox");
+            throw new DoNotRetryException("no mailbox at /send?token=hunter2");
         })) {
             world.eventually("all jobs are dead", () -> assertThat(mails.stats())
                     .extracting("waiting", "running")

@@ -15,6 +15,14 @@ class KeyNamesTest {
     }
 
     @Test
+    void masksACredentialBeforeTheKeyIsTruncated() {
+        String path = "/a".repeat(55) + "/";
+
+        assertThat(KeyNames.printable(path + "c1f0a9d37be24c58a6e19f04d2b7735e"))
+                .startsWith(path + "c1f0a9d3***");
+    }
+
+    @Test
     void truncatesLongKeysBetweenCharacters() {
         assertThat(KeyNames.printable("😀".repeat(100_000))).isEqualTo("😀".repeat(62) + "...");
     }

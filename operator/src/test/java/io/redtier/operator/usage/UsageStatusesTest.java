@@ -86,7 +86,7 @@ class UsageStatusesTest {
         PolicyUsageStatus first = policy(banners(0, 100), true, null);
         Map<Owner, Amount> withJob = Map.of(BANNERS, amount(100 * MIB), JOBS, amount(2048));
 
-        assertThat(policy(usage(60, withJob), true, first)).isSameAs(first);
+        assertThat(policy(usage(60, withJob), true, first)).isEqualTo(first);
         assertThat(policy(usage(121, withJob), true, first).getParts())
                 .extracting(PartUsage::getName)
                 .containsExactly("banners", "jobs");
@@ -104,6 +104,17 @@ class UsageStatusesTest {
         assertThat(other.toString()).doesNotContain("banners");
         assertThat(policy(usage, false, named).getBiggestKeys()).isNull();
         assertThat(policy(usage, true, policy(usage, false, named))).isEqualTo(named);
+    }
+
+    @Test
+    void masksTheKeyNamesOfAnEntryThatIsKept() {
+        ClusterUsage usage = usage(0, Map.of(BANNERS, amount(MIB)));
+        PolicyUsageStatus stored = policy(usage, true, null);
+        stored.getBiggestKeys().get(0).setKey("ads:banners:{/a?token=hunter2}");
+
+        assertThat(policy(usage, true, stored).getBiggestKeys())
+                .extracting("key")
+                .containsExactly("ads:banners:{/a?token=***f5}");
     }
 
     @Test

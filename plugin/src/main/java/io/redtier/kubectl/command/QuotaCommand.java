@@ -40,7 +40,7 @@ final class QuotaCommand extends ClusterCommand {
             arity = "1..*",
             paramLabel = "SUBJECT",
             description = "The value of each part of the limit's key, such as a user name. Secret parts are hashed"
-                    + " before they are sent. With --exact, the subject as topKeys shows it.")
+                    + " before they are sent. With --exact, the subject as topKeys shows it, but unmasked.")
     private List<String> parts;
 
     @Option(names = "--exact", description = "Take SUBJECT as it is, without escaping or hashing it.")
@@ -87,6 +87,9 @@ final class QuotaCommand extends ClusterCommand {
             throw Names.unknown("plan '" + plan + "' in limit " + limit, plan, plans);
         }
         String subject = subject(spec.path("key"));
+        if (parts.stream().anyMatch(part -> part.contains("***"))) {
+            terminal.say("warning: SUBJECT looks masked, and a mask names no counter; pass the real value");
+        }
         if (reset) {
             consent.require(terminal, "Reset the usage of " + subject + " in the limit " + limit + "?");
         }

@@ -109,6 +109,9 @@ class PolicyCommandsMockTest extends CommandFixture {
         assertThat(stored.get().getMetadata().getAnnotations()).doesNotContainKey("redtier.io/quota");
         assertThat(kubectl.run("quota", "api", "monthly", "abc", "--reset").err())
                 .contains("--yes");
+        assertThat(kubectl.run("quota", "api", "monthly", "Bearer ***f5", "--reset")
+                        .err())
+                .contains("SUBJECT looks masked");
         assertThat(kubectl.run("quota", "api", "montly", "abc").err()).contains("did you mean 'monthly'?");
 
         assertThat(kubectl.run("quota", "api", "monthly", "abc", "--reset", "--yes", "--timeout=1s")

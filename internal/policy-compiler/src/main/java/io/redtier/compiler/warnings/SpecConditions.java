@@ -92,7 +92,7 @@ public final class SpecConditions {
         return fields.isEmpty()
                 ? Optional.empty()
                 : Optional.of(CredentialsExposed.KEY_PART_NOT_SECRET.with(
-                        "credentials appear unhashed in Redis keys and top keys; set secret: true in "
+                        "credentials appear unhashed in Redis keys and backups; set secret: true in "
                                 + String.join(", ", fields)));
     }
 

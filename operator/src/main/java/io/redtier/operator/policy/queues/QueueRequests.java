@@ -8,6 +8,7 @@ import io.redtier.operator.policy.publish.QueueRedis;
 import io.redtier.operator.policy.publish.QueueRedis.UnavailableException;
 import io.redtier.operator.status.Brief;
 import io.redtier.runtime.document.QueueEntry;
+import io.redtier.runtime.mask.Masks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,9 +62,9 @@ final class QueueRequests {
             status.setError("the queue " + request.queue() + " is not in effect; see the Accepted condition");
             complete(status);
         }
-        if (status.getDeadLetters() != null && !policy.options().topKeys()) {
+        if (status.getDeadLetters() != null) {
             status.setDeadLetters(status.getDeadLetters().stream()
-                    .map(QueueRequests::withoutTexts)
+                    .map(letter -> shown(letter, policy.options().topKeys()))
                     .toList());
         }
         return status;
@@ -105,10 +106,14 @@ final class QueueRequests {
         status.setCompletionTime(clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    private static DeadLetterStatus withoutTexts(DeadLetterStatus letter) {
-        DeadLetterStatus bare = new DeadLetterStatus();
-        bare.setAttempts(letter.getAttempts());
-        bare.setTime(letter.getTime());
-        return bare;
+    private static DeadLetterStatus shown(DeadLetterStatus letter, boolean texts) {
+        DeadLetterStatus shown = new DeadLetterStatus();
+        shown.setAttempts(letter.getAttempts());
+        shown.setTime(letter.getTime());
+        if (texts) {
+            shown.setId(Masks.jobId(letter.getId()));
+            shown.setError(Masks.text(letter.getError()));
+        }
+        return shown;
     }
 }

@@ -9,6 +9,7 @@ import io.redtier.operator.status.Brief;
 import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.JwtEntry;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.mask.Masks;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +50,6 @@ final class IdentityWarnings {
 
     /** Workloads can write any text into their reports. */
     private static String printable(String error) {
-        return Brief.quote(error, ERROR_LENGTH).replaceAll("[^ -~]", "?");
+        return Brief.quote(Masks.text(error), ERROR_LENGTH).replaceAll("[^ -~]", "?");
     }
 }

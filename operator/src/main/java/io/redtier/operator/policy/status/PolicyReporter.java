@@ -27,9 +27,11 @@ import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
 import io.redtier.operator.status.Conditions;
 import io.redtier.operator.status.EventRecorder;
+import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.Workload;
+import io.redtier.runtime.mask.Masks;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
@@ -249,12 +251,16 @@ public class PolicyReporter {
     }
 
     /** Records a reset. The subject is named only if the policy allows subjects in its status. */
-    public void quotaReset(HasMetadata policy, QuotaRequest request, boolean nameSubject) {
+    public void quotaReset(HasMetadata object, Policy policy, QuotaRequest request) {
+        LimitEntry limit = policy.part().limits().get(request.limit());
+        String subject = policy.options().topKeys() && limit != null
+                ? Masks.subject(limit.key(), request.subject())
+                : "a subject";
         events.record(
-                policy,
+                object,
                 PolicyEvent.QUOTA_RESET,
-                "reset the usage of " + (nameSubject ? request.subject() : "a subject") + " in the limit "
-                        + request.limit() + ", as requested by " + QuotaRequest.ANNOTATION);
+                "reset the usage of " + subject + " in the limit " + request.limit() + ", as requested by "
+                        + QuotaRequest.ANNOTATION);
     }
 
     /** Records a finished request to retry or discard dead letters. The Event names no job. */

@@ -14,7 +14,9 @@ import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import io.redtier.runtime.contract.InstanceReport.LimitCounts;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.GatewayEntry;
+import io.redtier.runtime.document.LimitEntry.KeyPart;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.mask.Masks;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -23,13 +25,17 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What the caches and limits of a policy did lately, as its status shows it. Written at most once a minute and only if a
@@ -61,7 +67,7 @@ final class RecentActivity {
                     cache(name, sum(count, CacheCounts::plus), shown.options().topKeys())));
             List<CacheStatus> earlier = before == null ? null : before.getCaches();
             status.setCaches(settled(
-                    shown.options().topKeys() ? earlier : withoutHotKeys(earlier),
+                    carriedOver(earlier, shown.options().topKeys()),
                     caches,
                     CacheStatus::getLastReported,
                     CacheStatus::setLastReported,
@@ -75,12 +81,16 @@ final class RecentActivity {
                             .add(count);
                 }
             }));
+            Function<String, UnaryOperator<String>> mask = name -> mask(policy, name, publishResults);
             List<LimitStatus> limits = new ArrayList<>();
-            counts.forEach((name, count) -> limits.add(
-                    limit(name, sum(count, LimitCounts::plus), shown.options().topKeys())));
+            counts.forEach((name, count) -> limits.add(limit(
+                    name,
+                    sum(count, LimitCounts::plus),
+                    mask.apply(name),
+                    shown.options().topKeys())));
             List<LimitStatus> earlier = before == null ? null : before.getLimits();
             status.setLimits(settled(
-                    shown.options().topKeys() ? earlier : withoutKeys(earlier),
+                    carriedOver(earlier, mask, shown.options().topKeys()),
                     limits,
                     LimitStatus::getLastReported,
                     LimitStatus::setLastReported,
@@ -153,60 +163,82 @@ final class RecentActivity {
         status.setRejectedLoads(rounded(counts.rejectedLoads()));
         status.setStaleReads(counts.staleReads() == 0 ? null : Long.valueOf(rounded(counts.staleReads())));
         status.setSkippedValues(counts.skippedValues() == 0 ? null : Long.valueOf(rounded(counts.skippedValues())));
-        if (topKeys && !counts.hotKeys().isEmpty()) {
-            status.setHotKeys(counts.hotKeys().entrySet().stream()
-                    .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
-                            .thenComparing(Map.Entry.comparingByKey()))
-                    .limit(TOP_KEYS)
-                    .map(entry -> hotKey(entry.getKey(), entry.getValue()))
-                    .toList());
-        }
+        status.setHotKeys(topKeys ? top(counts.hotKeys(), KeyNames::printable, RecentActivity::hotKey) : null);
         return status;
+    }
+
+    /** Returns the keys with the highest counts, or null. Not every instance masks the keys in its report. */
+    private static <K> List<K> top(
+            Map<String, Long> counts, UnaryOperator<String> mask, BiFunction<String, Long, K> entry) {
+        Map<String, Long> masked = new HashMap<>();
+        counts.forEach((key, count) -> masked.merge(mask.apply(key), count, Long::sum));
+        return masked.isEmpty()
+                ? null
+                : masked.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
+                                .thenComparing(Map.Entry.comparingByKey()))
+                        .limit(TOP_KEYS)
+                        .map(key -> entry.apply(key.getKey(), key.getValue()))
+                        .toList();
+    }
+
+    /** Returns the mask for the subjects of a limit, by the key that is in effect. */
+    private static UnaryOperator<String> mask(String policy, String name, List<PublishResult> publishResults) {
+        List<KeyPart> key = publishResults.stream()
+                .flatMap(result -> result.document().stream())
+                .flatMap(document -> document.limits().entrySet().stream())
+                .filter(limit -> limit.getValue().policy().equals(policy)
+                        && GatewayEntry.plainLimit(limit.getKey()).equals(name))
+                .map(limit -> limit.getValue().key())
+                .findFirst()
+                .orElse(List.of());
+        return subject -> Masks.subject(key, subject);
     }
 
     private static HotKey hotKey(String key, long reads) {
         HotKey hot = new HotKey();
-        hot.setKey(KeyNames.printable(key));
+        hot.setKey(key);
         hot.setReads(rounded(Math.max(0, Math.min(reads, Long.MAX_VALUE / 2))));
         return hot;
     }
 
-    private static List<CacheStatus> withoutHotKeys(List<CacheStatus> caches) {
+    /** Returns a copy of stored entries, whose hot keys are masked or omitted. */
+    private static List<CacheStatus> carriedOver(List<CacheStatus> caches, boolean topKeys) {
         return caches == null
                 ? null
                 : caches.stream()
                         .map(cache -> {
-                            CacheStatus bare = new CacheStatus();
-                            bare.setName(cache.getName());
-                            bare.setHitRatePercent(cache.getHitRatePercent());
-                            bare.setReads(cache.getReads());
-                            bare.setLoads(cache.getLoads());
-                            bare.setStampedesAverted(cache.getStampedesAverted());
-                            bare.setLoadsInFlight(cache.getLoadsInFlight());
-                            bare.setSharedLoads(cache.getSharedLoads());
-                            bare.setRejectedLoads(cache.getRejectedLoads());
-                            bare.setStaleReads(cache.getStaleReads());
-                            bare.setSkippedValues(cache.getSkippedValues());
-                            bare.setLastReported(cache.getLastReported());
-                            return bare;
+                            CacheStatus copy = new CacheStatus();
+                            copy.setName(cache.getName());
+                            copy.setHitRatePercent(cache.getHitRatePercent());
+                            copy.setReads(cache.getReads());
+                            copy.setLoads(cache.getLoads());
+                            copy.setStampedesAverted(cache.getStampedesAverted());
+                            copy.setLoadsInFlight(cache.getLoadsInFlight());
+                            copy.setSharedLoads(cache.getSharedLoads());
+                            copy.setRejectedLoads(cache.getRejectedLoads());
+                            copy.setStaleReads(cache.getStaleReads());
+                            copy.setSkippedValues(cache.getSkippedValues());
+                            copy.setLastReported(cache.getLastReported());
+                            if (topKeys && cache.getHotKeys() != null) {
+                                copy.setHotKeys(cache.getHotKeys().stream()
+                                        .map(hot -> hotKey(
+                                                Masks.text(hot.getKey()),
+                                                Objects.requireNonNullElse(hot.getReads(), 0L)))
+                                        .toList());
+                            }
+                            return copy;
                         })
                         .toList();
     }
 
-    private static LimitStatus limit(String name, LimitCounts counts, boolean topKeys) {
+    private static LimitStatus limit(String name, LimitCounts counts, UnaryOperator<String> mask, boolean topKeys) {
         LimitStatus status = new LimitStatus();
         status.setName(name);
         status.setAllowed(rounded(counts.allowed()));
         status.setRejected(rounded(counts.rejected()));
         status.setShadowRejected(rounded(counts.shadowRejected()));
-        if (topKeys && !counts.topKeys().isEmpty()) {
-            status.setTopKeys(counts.topKeys().entrySet().stream()
-                    .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
-                            .thenComparing(Map.Entry.comparingByKey()))
-                    .limit(TOP_KEYS)
-                    .map(entry -> topKey(entry.getKey(), entry.getValue()))
-                    .toList());
-        }
+        status.setTopKeys(topKeys ? top(counts.topKeys(), mask, RecentActivity::topKey) : null);
         return status;
     }
 
@@ -217,19 +249,28 @@ final class RecentActivity {
         return top;
     }
 
-    /** Who turns names off does not want to see the previous ones for another minute. */
-    private static List<LimitStatus> withoutKeys(List<LimitStatus> limits) {
+    /** Returns a copy of stored entries, whose top keys are masked or omitted. */
+    private static List<LimitStatus> carriedOver(
+            List<LimitStatus> limits, Function<String, UnaryOperator<String>> masks, boolean topKeys) {
         return limits == null
                 ? null
                 : limits.stream()
                         .map(limit -> {
-                            LimitStatus bare = new LimitStatus();
-                            bare.setName(limit.getName());
-                            bare.setAllowed(limit.getAllowed());
-                            bare.setRejected(limit.getRejected());
-                            bare.setShadowRejected(limit.getShadowRejected());
-                            bare.setLastReported(limit.getLastReported());
-                            return bare;
+                            LimitStatus copy = new LimitStatus();
+                            copy.setName(limit.getName());
+                            copy.setAllowed(limit.getAllowed());
+                            copy.setRejected(limit.getRejected());
+                            copy.setShadowRejected(limit.getShadowRejected());
+                            copy.setLastReported(limit.getLastReported());
+                            if (topKeys && limit.getTopKeys() != null) {
+                                UnaryOperator<String> mask = masks.apply(limit.getName());
+                                copy.setTopKeys(limit.getTopKeys().stream()
+                                        .map(top -> topKey(
+                                                mask.apply(top.getKey()),
+                                                Objects.requireNonNullElse(top.getRejected(), 0L)))
+                                        .toList());
+                            }
+                            return copy;
                         })
                         .toList();
     }

@@ -61,7 +61,7 @@ public class PolicyUsage {
                     before.orElse(null));
         }
         return before.filter(shown -> !latest.isExcluded(cluster.object()))
-                .map(shown -> keyNames ? shown : PolicyUsageStatuses.withoutKeyNames(shown));
+                .map(shown -> PolicyUsageStatuses.carriedOver(shown, keyNames));
     }
 
     /** Returns the condition of a policy whose caches store no new values. */

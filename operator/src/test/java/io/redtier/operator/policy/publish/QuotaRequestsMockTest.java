@@ -86,6 +86,8 @@ class QuotaRequestsMockTest {
             assertThat(ask("show/4/monthly//a/b").getUsed()).isZero();
             assertThat(ask("show/5/monthly//bob").getUsed()).isEqualTo(5);
             world.event(NAMESPACE, "api", "QuotaReset", "a/b in the limit monthly");
+            assertThat(ask("reset/5/monthly//Bearer hunter2").getError()).isNull();
+            world.event(NAMESPACE, "api", "QuotaReset", "Bearer ***f5 in the limit monthly");
             world.event(NAMESPACE, "api", "UnsafeEviction", "may lose the usage of a quota");
 
             assertThat(ask("reset/6/daily//bob").getError()).contains("daily is not in effect");

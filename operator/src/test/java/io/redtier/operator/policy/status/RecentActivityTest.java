@@ -17,7 +17,9 @@ import io.redtier.operator.policy.CurrentReports;
 import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.model.PublishResult.Instances;
 import io.redtier.runtime.contract.InstanceReport;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import io.redtier.runtime.contract.InstanceReport.LimitCounts;
+import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.Workload;
@@ -36,9 +38,21 @@ public class RecentActivityTest {
     private static final PolicyDocument DOCUMENT = PolicyDocument.of(
                     new Workload("shop", "Deployment", "catalog"),
                     Map.of(),
+                    Map.of(
+                            "pages",
+                            CacheEntry.builder("shop/shop", "web:", Duration.ofMinutes(1))
+                                    .policy("shop/limits")
+                                    .build()),
                     Map.of(),
-                    Map.of(),
-                    Map.of("mine", limit("shop/limits"), "theirs", limit("shop/others")))
+                    Map.of(
+                            "mine",
+                            limit("shop/limits"),
+                            "theirs",
+                            limit("shop/others"),
+                            "per-key",
+                            limit("shop/limits").toBuilder()
+                                    .key(List.of(new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.Header, "X-API-Key")))
+                                    .build()))
             .withGeneration(3);
 
     @Test
@@ -123,13 +137,52 @@ public class RecentActivityTest {
         });
     }
 
+    @Test
+    void addsUpASubjectThatOnlySomeInstancesMask() {
+        InstanceReport plain = report(Map.of("per-key", new LimitCounts(0, 9, 0, Map.of("hunter2", 5L))));
+        InstanceReport masked = report(Map.of("per-key", new LimitCounts(0, 9, 0, Map.of("***f5", 3L))));
+
+        assertThat(show(null, NOW, plain, masked).getLimits().get(0).getTopKeys())
+                .extracting(key -> key.getKey() + " " + key.getRejected())
+                .containsExactly("***f5 8");
+    }
+
+    @Test
+    void masksTheStoredSubjectsWithinTheMinute() {
+        PolicyStatus stored = show(null, NOW, report(Map.of("per-key", new LimitCounts(0, 9, 0, Map.of("a", 5L)))));
+        stored.getLimits().get(0).getTopKeys().get(0).setKey("hunter2");
+
+        assertThat(show(stored, NOW.plusSeconds(1)).getLimits().get(0).getTopKeys())
+                .extracting("key")
+                .containsExactly("***f5");
+    }
+
+    @Test
+    void masksReportedAndStoredHotKeys() {
+        Policy caches = policy(new PolicyId(PolicyKind.CACHE, "shop", "limits"), true);
+        CacheCounts counts = new CacheCounts(9, 0, 0, 0, 0, Map.of("/a?token=hunter2", 9L), 0, 0, 0, 0, 0);
+        InstanceReport report = CurrentReports.of("a", 3, DOCUMENT.revision(), null, Map.of("pages", counts), Map.of());
+
+        PolicyStatus stored = show(caches, null, NOW, report);
+        assertThat(stored.getCaches().get(0).getHotKeys()).extracting("key").containsExactly("/a?token=***f5");
+
+        stored.getCaches().get(0).getHotKeys().get(0).setKey("/b?token=hunter2");
+        assertThat(show(caches, stored, NOW.plusSeconds(1)).getCaches().get(0).getHotKeys())
+                .extracting("key")
+                .containsExactly("/b?token=***f5");
+    }
+
     private static PolicyStatus show(PolicyStatus before, Instant now, InstanceReport... reports) {
         return show(policy(true), before, now, reports);
     }
 
     private static Policy policy(boolean topKeys) {
+        return policy(LIMITS, topKeys);
+    }
+
+    private static Policy policy(PolicyId id, boolean topKeys) {
         return new Policy(
-                LIMITS,
+                id,
                 new Policy.Metadata("uid", 1, NOW, false),
                 new Targets(List.of(), Map.of()),
                 Attachment.NONE,

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.redis.steps;
 
+import io.redtier.runtime.mask.Masks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,9 @@ record SlotKey(int slot, byte[] name, long memory) {
     }
 
     String describe() {
-        return "the key " + new String(name, 0, Math.min(name.length, LONGEST_NAME), StandardCharsets.UTF_8)
-                + (name.length > LONGEST_NAME ? "..." : "") + " in slot " + slot;
+        String masked =
+                Masks.text(new String(name, 0, Math.min(name.length, 8 * LONGEST_NAME), StandardCharsets.UTF_8));
+        return "the key " + (masked.length() > LONGEST_NAME ? masked.substring(0, LONGEST_NAME) + "..." : masked)
+                + " in slot " + slot;
     }
 }
