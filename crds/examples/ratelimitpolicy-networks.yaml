@@ -1,6 +1,6 @@
 # Access control and limits by client network. Admin paths allow only the listed networks; other clients get 403. Behind
-# an ingress, add the ingress network to the annotation redtier.io/trusted-proxies. Otherwise all clients appear with
-# the address of the ingress.
+# an ingress, add the ingress network to the annotation redtier.io/trusted-proxies. Otherwise all clients of the
+# ingress share one counter.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment storefront with the library or the sidecar.
 apiVersion: redtier.io/v1
 kind: RateLimitPolicy

@@ -1,9 +1,12 @@
 package io.redtier.runtime;
 
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.document.Network;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -31,6 +34,7 @@ public final class RequestAttributes {
     private final UnaryOperator<String> otherQuery;
     private final boolean preflight;
     private final boolean fromTrustedProxy;
+    private final ForwardedAddresses forwarded;
     private final Predicate<LimitEntry> limits;
 
     private RequestAttributes(Builder builder) {
@@ -45,6 +49,7 @@ public final class RequestAttributes {
         this.otherQuery = builder.otherQuery;
         this.preflight = builder.preflight;
         this.fromTrustedProxy = builder.fromTrustedProxy;
+        this.forwarded = builder.forwarded;
         this.limits = limit -> true;
     }
 
@@ -60,6 +65,7 @@ public final class RequestAttributes {
         this.otherQuery = original.otherQuery;
         this.preflight = original.preflight;
         this.fromTrustedProxy = original.fromTrustedProxy;
+        this.forwarded = original.forwarded;
         this.limits = limits;
     }
 
@@ -115,6 +121,14 @@ public final class RequestAttributes {
         return fromTrustedProxy;
     }
 
+    /**
+     * Returns the other addresses that the client may have, as set by {@link Builder#forwardingHeaders}. A client can forge
+     * them. An entry that is no IP address is an empty string.
+     */
+    public List<String> forwardedAddresses() {
+        return forwarded.read(fromTrustedProxy);
+    }
+
     /** Returns a copy to which a limit applies only if the filter accepts the limit, in addition to earlier filters. */
     public RequestAttributes onlyLimits(Predicate<LimitEntry> filter) {
         return new RequestAttributes(this, limits.and(filter));
@@ -139,6 +153,7 @@ public final class RequestAttributes {
         private UnaryOperator<String> otherQuery = name -> "";
         private boolean preflight;
         private boolean fromTrustedProxy;
+        private ForwardedAddresses forwarded = ForwardedAddresses.NONE;
 
         private Builder() {}
 
@@ -214,6 +229,18 @@ public final class RequestAttributes {
         /** Sets whether the direct peer of the connection is a trusted proxy. The default is false. */
         public Builder fromTrustedProxy(boolean value) {
             fromTrustedProxy = value;
+            return this;
+        }
+
+        /**
+         * Sets where {@code X-Forwarded-For}, {@code X-Real-IP} and {@code Forwarded} are read. {@code notClientCidrs} then
+         * exempts the request only if it also lists the addresses in these headers.
+         *
+         * @param headers returns all values of a header in their order, and never null
+         * @param trustedProxies addresses that are passed over if the request is {@link #fromTrustedProxy}
+         */
+        public Builder forwardingHeaders(Function<String, List<String>> headers, List<Network> trustedProxies) {
+            forwarded = new ForwardedAddresses(headers, trustedProxies);
             return this;
         }
 

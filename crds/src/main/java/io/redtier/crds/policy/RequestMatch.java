@@ -48,7 +48,8 @@ public class RequestMatch {
 
     @JsonPropertyDescription(
             "Networks in CIDR notation whose clients are exempt from the limit. With rate.limit 0, only clients in "
-                    + "these networks are allowed. Default: none.")
+                    + "these networks are allowed. A forwarded request is exempt only if its forwarded addresses are "
+                    + "listed too. Default: none.")
     @Size(min = 1, max = 64)
     private List<@Size(max = 64) String> notClientCidrs;
 

@@ -70,6 +70,10 @@ public record CheckedRequests(
                                 .filter(part -> part.from() == LimitEntry.KeyPart.Source.Header)
                                 .map(LimitEntry.KeyPart::name),
                         limit.when().headers().stream().map(LimitEntry.HeaderMatch::name),
+                        limit.when().clientCidrs().isEmpty()
+                                        && limit.when().notClientCidrs().isEmpty()
+                                ? Stream.<String>empty()
+                                : Stream.of("x-forwarded-for", "x-real-ip", "forwarded"),
                         Stream.ofNullable(limit.jwt()).map(jwt -> jwt.header()),
                         Stream.ofNullable(limit.plans())
                                 .filter(plans -> plans.from() == LimitPlans.Source.Header)

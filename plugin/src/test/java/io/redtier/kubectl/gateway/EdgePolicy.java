@@ -44,6 +44,7 @@ public final class EdgePolicy {
         LimitEntry.Rate rate = new LimitEntry.Rate(3, Duration.ofHours(1), null);
         LimitEntry.KeyPart key = new LimitEntry.KeyPart(LimitEntry.KeyPart.Source.ClientIp, null);
         String path = "/api/**";
+        List<Network> exempt = List.of();
         LimitEntry.Response response = new LimitEntry.Response(429, LimitEntry.Response.Headers.Draft);
         LimitEntry.OnRedisFailure onRedisFailure = LimitEntry.OnRedisFailure.Allow;
 
@@ -72,6 +73,11 @@ public final class EdgePolicy {
             return this;
         }
 
+        Limit exempting(String network) {
+            exempt = List.of(Network.parse(network));
+            return this;
+        }
+
         Limit rejectingWith(int status) {
             response = new LimitEntry.Response(status, LimitEntry.Response.Headers.Legacy);
             return this;
@@ -91,7 +97,17 @@ public final class EdgePolicy {
                                 List.of(limit.key))
                         .policy(namespace + "/" + policy)
                         .mode(limit.mode)
-                        .when(new LimitEntry.When(List.of(limit.path), List.of()))
+                        .when(new LimitEntry.When(
+                                List.of(limit.path),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                limit.exempt,
+                                List.of(),
+                                null,
+                                List.of(),
+                                List.of(),
+                                false))
                         .response(limit.response)
                         .onRedisFailure(limit.onRedisFailure)
                         .build());

@@ -87,4 +87,14 @@ class ExtAuthzTest {
     private static GatewayPolicy with(Limit limit) {
         return EdgePolicy.plain("shop").limit("edge", "other", limit).read();
     }
+
+    @Test
+    void aLimitWithNetworksGetsAllForwardingHeaders() {
+        GatewayPolicy policy = EdgePolicy.plain("shop")
+                .limit("edge", "office", new EdgePolicy.Limit().exempting("10.0.0.0/8"))
+                .read();
+
+        assertThat(ExtAuthz.headers(policy)).contains("x-forwarded-for", "x-real-ip", "forwarded");
+        assertThat(ContourWiring.of(policy, Printed.FORBIDDEN).toString()).contains("header.x-forwarded-for");
+    }
 }

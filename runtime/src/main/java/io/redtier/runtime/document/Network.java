@@ -113,7 +113,7 @@ public record Network(String text, InetAddress address, int prefix) {
     }
 
     /** Reads an entry of {@code X-Forwarded-For}. Some proxies add a port, or brackets around an IPv6 address. */
-    private static Optional<InetAddress> addressOfHop(String text) {
+    public static Optional<InetAddress> addressOfHop(String text) {
         Optional<InetAddress> plain = address(text);
         int colon = text.lastIndexOf(':');
         if (plain.isPresent() || colon < 0) {

@@ -84,7 +84,7 @@ final class LimitKey {
                 || !RequestMethods.matches(when.methods(), request)
                 || request.isPreflight() && !countsPreflights(limit)
                 || !when.headers().isEmpty() && !when.headers().stream().allMatch(header -> matches(header, request))
-                || !isFrom(when, request)) {
+                || !isFrom(limit, request)) {
             return Optional.empty();
         }
         if (paths.isEmpty()) {
@@ -95,8 +95,11 @@ final class LimitKey {
     }
 
     private static boolean countsPreflights(LimitEntry limit) {
-        return limit.rate().allowsNothing() && !limit.hasSeveralRates()
-                || limit.when().methods().contains("OPTIONS");
+        return rejectsAll(limit) || limit.when().methods().contains("OPTIONS");
+    }
+
+    private static boolean rejectsAll(LimitEntry limit) {
+        return limit.rate().allowsNothing() && !limit.hasSeveralRates();
     }
 
     private static String claim(LimitEntry limit, KeyPart part, RequestAttributes request, Identity identity) {
@@ -134,13 +137,27 @@ final class LimitKey {
                         || value.equals(RequestAttributes.REPEATED);
     }
 
-    private static boolean isFrom(LimitEntry.When when, RequestAttributes request) {
+    /** As with the readings of a path, a limit applies if it applies to any address that the client may have. */
+    private static boolean isFrom(LimitEntry limit, RequestAttributes request) {
+        LimitEntry.When when = limit.when();
         if (when.clientCidrs().isEmpty() && when.notClientCidrs().isEmpty()) {
             return true;
         }
         Optional<InetAddress> client = Network.address(request.clientIp());
-        return (when.clientCidrs().isEmpty() || isIn(when.clientCidrs(), client))
-                && !isIn(when.notClientCidrs(), client);
+        if (appliesTo(when, client)) {
+            return true;
+        }
+        // A forged header must not let an outsider use up a counter of the clients in clientCidrs.
+        return (isIncluded(when, client) || rejectsAll(limit))
+                && request.forwardedAddresses().stream().anyMatch(other -> appliesTo(when, Network.address(other)));
+    }
+
+    private static boolean appliesTo(LimitEntry.When when, Optional<InetAddress> client) {
+        return isIncluded(when, client) && !isIn(when.notClientCidrs(), client);
+    }
+
+    private static boolean isIncluded(LimitEntry.When when, Optional<InetAddress> client) {
+        return when.clientCidrs().isEmpty() || isIn(when.clientCidrs(), client);
     }
 
     private static boolean isIn(List<Network> networks, Optional<InetAddress> client) {

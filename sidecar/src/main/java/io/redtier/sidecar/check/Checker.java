@@ -145,6 +145,7 @@ public final class Checker {
                 .header(HttpHeaders.HOST.toString(), request.host())
                 .clientIp(client.address())
                 .fromTrustedProxy(client.viaTrustedProxy())
+                .forwardingHeaders(request.headers()::getAll, client.trustedProxies())
                 .build();
     }
 

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param address         the address that limits count
  * @param viaTrustedProxy whether the gateway received the request from a trusted proxy
+ * @param trustedProxies  the networks of the trusted proxies
  */
-record GatewayClient(String address, boolean viaTrustedProxy) {
+record GatewayClient(String address, boolean viaTrustedProxy, List<Network> trustedProxies) {
     /** Stands for the gateway, which is trusted because only the gateway can reach the service. */
     private static final Network GATEWAY = Network.parse("0.0.0.0/32");
 
@@ -32,9 +33,9 @@ record GatewayClient(String address, boolean viaTrustedProxy) {
         for (Network network : trusted) {
             if (network.contains(peer)) {
                 // The last entry is the trusted peer itself, so the search passes over it.
-                return new GatewayClient(Network.client(peer, hops, trusted).getHostAddress(), true);
+                return new GatewayClient(Network.client(peer, hops, trusted).getHostAddress(), true, trusted);
             }
         }
-        return new GatewayClient(peer.getHostAddress(), false);
+        return new GatewayClient(peer.getHostAddress(), false, trusted);
     }
 }

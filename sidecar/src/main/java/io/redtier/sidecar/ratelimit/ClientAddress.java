@@ -51,6 +51,10 @@ public final class ClientAddress {
         return last.trusted;
     }
 
+    List<Network> trustedProxies() {
+        return trusted;
+    }
+
     private void remember(String peer) {
         if (!peer.equals(last.sent)) {
             InetAddress address =

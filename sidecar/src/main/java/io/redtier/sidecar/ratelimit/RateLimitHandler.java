@@ -84,7 +84,8 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             attributes = Requests.attributes(
                     request,
                     clientAddress.of(peer, request.headers().getAll(Forwarding.FORWARDED_FOR)),
-                    clientAddress.isTrusted(peer));
+                    clientAddress.isTrusted(peer),
+                    clientAddress.trustedProxies());
         } catch (IllegalArgumentException e) {
             refunds.rejected(request);
             // What can't be read here is nothing to ask the app about.

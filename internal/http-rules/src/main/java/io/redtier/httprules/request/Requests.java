@@ -1,6 +1,7 @@
 package io.redtier.httprules.request;
 
 import io.redtier.runtime.RequestAttributes;
+import io.redtier.runtime.document.Network;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -29,12 +30,13 @@ public final class Requests {
      * segments, repeated slashes and {@code ;parameters}), so that another way to write it does not get around a limit.
      *
      * @param clientIp where it comes from
-     * @param fromTrustedProxy whether the peer of its connection is a trusted proxy
+     * @param fromTrustedProxy whether the peer of its connection is in {@code trustedProxies}
      * @throws IllegalArgumentException if its path is no percent-encoded UTF-8, or has a segment {@code ..;} or {@code
      *     %2F..}, which leads some apps up and others not, or if there is a {@code #}, from which on some apps read nothing,
      *     or a header with control characters, or not one {@code Host}
      */
-    public static RequestAttributes attributes(HttpServerRequest request, String clientIp, boolean fromTrustedProxy) {
+    public static RequestAttributes attributes(
+            HttpServerRequest request, String clientIp, boolean fromTrustedProxy, List<Network> trustedProxies) {
         checkTarget(request.uri());
         MultiMap headers = request.headers();
         if (request.version() == HttpVersion.HTTP_1_1
@@ -52,6 +54,7 @@ public final class Requests {
                 .rawPath(request.path())
                 .clientIp(clientIp)
                 .fromTrustedProxy(fromTrustedProxy)
+                .forwardingHeaders(headers::getAll, trustedProxies)
                 .headers(name -> single(headers, name))
                 .queries(name -> parameter(request, name))
                 .preflight(isPreflight(request))
@@ -73,6 +76,7 @@ public final class Requests {
         return new RequestTarget(target)
                 .attributes(method.name(), headers)
                 .clientIp(clientIp)
+                .forwardingHeaders(headers::getAll, List.of())
                 .build();
     }
 

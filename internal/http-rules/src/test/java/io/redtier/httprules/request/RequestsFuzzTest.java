@@ -60,7 +60,8 @@ class RequestsFuzzTest {
                                 .attributes("GET", HEADERS)
                                 .build(),
                         lines[2]))
-                .isEqualTo(read(() -> Requests.attributes(received(target, path), "192.0.2.1", false), lines[2]));
+                .isEqualTo(read(
+                        () -> Requests.attributes(received(target, path), "192.0.2.1", false, List.of()), lines[2]));
     }
 
     private static List<String> segments(String path) {

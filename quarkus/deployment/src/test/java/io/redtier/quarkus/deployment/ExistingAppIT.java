@@ -62,6 +62,11 @@ class ExistingAppIT {
             .overrideConfigKey("redtier.limits.once.rate.window", "1h")
             .overrideConfigKey("redtier.limits.once.key", "Principal")
             .overrideConfigKey("redtier.limits.once.when.by-name-only", "true")
+            .overrideConfigKey("redtier.limits.office.algorithm", "fixed-window")
+            .overrideConfigKey("redtier.limits.office.rate.limit", "0")
+            .overrideConfigKey("redtier.limits.office.rate.window", "1h")
+            .overrideConfigKey("redtier.limits.office.key", "ClientIp")
+            .overrideConfigKey("redtier.limits.office.when.not-client-cidrs", "127.0.0.0/8,::1/128,203.0.113.0/24")
             .setLogRecordPredicate(line -> line.getLoggerName().startsWith("io.redtier.quarkus")
                     && line.getLevel().intValue() == Level.WARNING.intValue())
             .assertLogRecords(ExistingAppIT::assertWarnsOfOtherBackends);
@@ -193,6 +198,12 @@ class ExistingAppIT {
         });
         eventually().until(found::size, size -> size == 4);
         assertThat(found).containsOnly("null");
+    }
+
+    @Test
+    void aProxyInAnExemptNetworkExemptsOnlyListedClients() {
+        given().header("X-Real-IP", "203.0.113.1").get("/quote").then().statusCode(200);
+        given().header("X-Real-IP", "198.51.100.1").get("/quote").then().statusCode(429);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Decides about HTTP requests by the limits of the policy document, which say themselves what they count. Thread-safe. */
@@ -68,7 +69,7 @@ public class RequestLimits {
         Principal user = context.getSecurityContext() == null
                 ? null
                 : context.getSecurityContext().getUserPrincipal();
-        return from(connection, headers.getOrDefault("X-Forwarded-For", List.of()))
+        return from(connection, name -> headers.getOrDefault(name, List.of()))
                 .method(context.getMethod())
                 .path(path(context.getUriInfo()))
                 .principal(user == null ? "" : user.getName())
@@ -83,7 +84,7 @@ public class RequestLimits {
     /** Returns the attributes of a request that is not for a REST endpoint. */
     RequestAttributes attributes(RoutingContext routing) {
         HttpServerRequest request = routing.request();
-        return from(request, request.headers().getAll("X-Forwarded-For"))
+        return from(request, request.headers()::getAll)
                 .method(request.method().name())
                 .path(routing.normalizedPath())
                 .headers(name -> single(request.headers().getAll(name)))
@@ -99,12 +100,14 @@ public class RequestLimits {
                 + (path.startsWith("/") ? path : "/" + path);
     }
 
-    private RequestAttributes.Builder from(HttpServerRequest connection, List<String> forwarded) {
+    private RequestAttributes.Builder from(HttpServerRequest connection, Function<String, List<String>> headers) {
         InetAddress peer =
                 Network.address(connection.remoteAddress().hostAddress()).orElseGet(InetAddress::getLoopbackAddress);
+        List<String> forwarded = headers.apply("X-Forwarded-For");
         return RequestAttributes.builder()
                 .rawPath(connection.path())
                 .clientIp(untrusted.clientOf(peer, forwarded, proxies).getHostAddress())
+                .forwardingHeaders(headers, proxies)
                 .fromTrustedProxy(proxies.stream().anyMatch(proxy -> proxy.contains(peer)));
     }
 

@@ -54,6 +54,7 @@ public record ClientRequest(
                         && Network.address(peer)
                                 .filter(address -> proxies.stream().anyMatch(proxy -> proxy.contains(address)))
                                 .isPresent())
+                .forwardingHeaders(headers, proxies)
                 .principal(user)
                 .headers(name -> single(headers.apply(name)))
                 // Never from a form: its body is for the application to read.
