@@ -213,6 +213,13 @@ public interface FeatureConditions {
                         "TlsPending",
                         "`spec.tls` is not in effect yet, so no gateway is started. The status is `True` if an existing gateway serves without that protection.")
                 .eitherStatus();
+        Reason TLS_REQUIRED = TYPE.warning(
+                "TlsRequired",
+                "New external access needs `spec.tls`, which may have `enabled: false`. No Service is created.");
+        Reason TLS_REMOVED = TYPE.warning(
+                        "TlsRemoved",
+                        "`spec.tls` was removed, but only `enabled: false` makes external access unencrypted. The status is `True` while the gateway keeps serving with TLS.")
+                .eitherStatus();
         Reason NOT_CERTIFIED = TYPE.problem("NotCertified", "The TLS certificate is not valid for the external host.");
         Reason POD_REJECTED = TYPE.warning(
                         "PodRejected",

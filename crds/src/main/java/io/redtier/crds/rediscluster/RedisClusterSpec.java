@@ -348,7 +348,8 @@ public class RedisClusterSpec {
                     + "networkPolicy.enabled.")
     private NetworkPolicySpec networkPolicy;
 
-    @JsonPropertyDescription("Exposes Redis to clients outside Kubernetes. Default: not exposed.")
+    @JsonPropertyDescription("Exposes Redis to clients outside Kubernetes. New external access also needs tls, which"
+            + " may have enabled: false. Default: not exposed.")
     private ExternalAccessSpec externalAccess;
 
     @JsonPropertyDescription("Labels, annotations, IP families and traffic distribution of each Service. Changing"

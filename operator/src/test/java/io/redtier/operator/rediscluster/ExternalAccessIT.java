@@ -84,6 +84,7 @@ class ExternalAccessIT {
                 replicas: 1
                 version: "7.0"
                 memory: {maxMemory: 64Mi}
+                tls: {enabled: false}
                 externalAccess: {type: LoadBalancer}
                 """;
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "load-balancer", spec)) {

@@ -38,6 +38,7 @@ class ProtectionOrderIT {
             memory: {maxMemory: 64Mi}
             """;
     private static final String MUTUAL_TLS = "tls: {clientCertificates: Required}\n";
+    private static final String NO_TLS = "tls: {enabled: false}\n";
     private static final String EXTERNAL = "externalAccess: {type: LoadBalancer, replicas: 1%s}\n";
     private static final String BLOCKED = "podTemplate: {spec: {serviceAccountName: missing}}\n";
     private static final String OPEN = "access: {allowedNamespaces: {from: All}}\n";
@@ -86,8 +87,8 @@ class ProtectionOrderIT {
 
     @Test
     void narrowedAccessAppliesWhileAnotherFieldBlocksTheSpec() {
-        String everyNetwork = SPEC + EXTERNAL.formatted("");
-        String oneNetwork = SPEC + EXTERNAL.formatted(", sourceRanges: [127.0.0.0/8]");
+        String everyNetwork = SPEC + NO_TLS + EXTERNAL.formatted("");
+        String oneNetwork = SPEC + NO_TLS + EXTERNAL.formatted(", sourceRanges: [127.0.0.0/8]");
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "narrowed", everyNetwork + OPEN)) {
             Resource<Service> service = object(shop, Service.class, "shop-external");
             Resource<Deployment> proxy = object(shop, Deployment.class, "shop-external");

@@ -34,6 +34,11 @@ public record RestoreManifest(ObjectNode object, List<String> notes) {
         if (!name.equals(backup.cluster())) {
             separateFromSource(spec, backup.cluster(), name, notes);
         }
+        if (spec.has("externalAccess") && !spec.has("tls")) {
+            notes.add(
+                    "spec.externalAccess starts only with spec.tls; add tls: {enabled: true}, or tls: {enabled: false}"
+                            + " to keep connections unencrypted");
+        }
         ObjectNode object = spec.objectNode().put("apiVersion", apiVersion).put("kind", "RedisCluster");
         object.putObject("metadata").put("name", name).put("namespace", backup.namespace());
         object.set("spec", spec);

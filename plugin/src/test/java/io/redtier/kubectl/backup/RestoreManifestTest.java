@@ -38,6 +38,18 @@ class RestoreManifestTest {
     }
 
     @Test
+    void aReplacementWithoutTlsIsToldToChoose() throws IOException {
+        String source = "spec: {externalAccess: {type: NodePort}%s}";
+
+        assertThat(manifest(source.formatted(""), "shop").notes())
+                .singleElement()
+                .asString()
+                .contains("tls: {enabled: false}");
+        assertThat(manifest(source.formatted(", tls: {enabled: false}"), "shop").notes())
+                .isEmpty();
+    }
+
+    @Test
     void recordsNoPassword() throws IOException {
         String source = "spec: {config: {primaryauth: secret, primaryuser: ann, hz: '20'}}";
 

@@ -49,6 +49,7 @@ public final class ManifestCheck {
             outsideDocuments.addAll(DirectiveCheck.of(manifest, ofSchema));
         }
         resources.forEach(resource -> outsideDocuments.addAll(ValueCheck.ofSchedules(resource)));
+        resources.forEach(resource -> outsideDocuments.addAll(ValueCheck.ofExternalAccess(resource)));
         OtherObjects objects = new OtherObjects(others);
         List<PolicyDocument> documents =
                 PolicyCheck.run(lastDefinitions(resources, findings), objects, options, findings);

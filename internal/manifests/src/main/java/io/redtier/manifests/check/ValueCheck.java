@@ -1,6 +1,7 @@
 package io.redtier.manifests.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.SharedConditions.DoubtfulValues;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.values.QuantityLimits;
@@ -11,7 +12,7 @@ import io.redtier.manifests.read.Manifest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the operator's rules for the quantities and schedules that the CRDs accept. Pure. */
+/** Runs the operator's rules for the values that the CRDs accept. Pure. */
 final class ValueCheck {
 
     private ValueCheck() {}
@@ -38,6 +39,23 @@ final class ValueCheck {
             }
         });
         return fields;
+    }
+
+    /** Returns an error if a RedisCluster has external access, and neither enables nor disables TLS. */
+    static List<Finding> ofExternalAccess(Resource resource) {
+        if (!(resource.stored() instanceof RedisCluster cluster)
+                || cluster.getSpec() == null
+                || cluster.getSpec().getExternalAccess() == null
+                || cluster.getSpec().getTls() != null) {
+            return List.of();
+        }
+        return List.of(resource.manifest()
+                .finding(
+                        Severity.error,
+                        ExternallyReachable.TLS_REQUIRED.name(),
+                        "spec.externalAccess: spec.tls is not set, so the operator creates no new external Service; set"
+                                + " tls: {enabled: true}, or tls: {enabled: false} to send passwords and data over other"
+                                + " networks unencrypted"));
     }
 
     /** Returns the operator's warnings about the schedules of a RedisCluster. */

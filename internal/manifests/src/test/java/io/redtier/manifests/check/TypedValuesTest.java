@@ -54,6 +54,19 @@ class TypedValuesTest {
     }
 
     @Test
+    void externalAccessNeedsAChoiceAboutTls() {
+        String fields = "memory: {maxMemory: 1Gi}, externalAccess: {type: LoadBalancer}";
+
+        assertThat(checkCluster(fields))
+                .singleElement()
+                .asString()
+                .contains("f:5: error:", "spec.externalAccess: spec.tls is not set", "tls: {enabled: false}");
+        assertThat(checkCluster(fields + ", tls: null")).hasSize(1);
+        assertThat(checkCluster(fields + ", tls: {}")).isEmpty();
+        assertThat(checkCluster(fields + ", tls: {enabled: false}")).isEmpty();
+    }
+
+    @Test
     void warnsOfAWeekdayStepThatIncludedSunday() {
         String fields = "memory: {maxMemory: 1Gi}, maintenanceWindow: {start: 0 5 * * %s}";
 

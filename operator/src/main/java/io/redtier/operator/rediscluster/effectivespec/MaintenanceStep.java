@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ExternalAccessTls;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.plan.Deferred;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
@@ -47,7 +48,9 @@ public final class MaintenanceStep {
         public List<Deferred> changes(RedisCluster cluster, Context<RedisCluster> context) {
             List<Deferred> all = new ArrayList<>(shards.stream().toList());
             if (!window.allows(Disruption.TLS_SWITCH)
-                    && ClusterSpec.servesTls(cluster) != ClusterSpec.wantsTls(cluster)) {
+                    && ClusterSpec.servesTls(cluster) != ClusterSpec.wantsTls(cluster)
+                    && ExternalAccessTls.of(cluster, ClusterSpec.servesTls(cluster), context)
+                            != ExternalAccessTls.KEPT) {
                 all.add(new Deferred(
                         "Turn TLS " + (ClusterSpec.wantsTls(cluster) ? "on" : "off"),
                         "clients must change their connection settings"));

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.StatusCondition;
+import io.redtier.crds.conditions.StatusCondition.Truth;
 import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.rediscluster.ExternalAccessType;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -14,9 +15,11 @@ import io.redtier.operator.admission.FailedCreates;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ConditionSource;
+import io.redtier.operator.rediscluster.model.ExternalAccessTls;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsGap;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -24,6 +27,10 @@ import java.util.Optional;
 /** Condition ExternallyReachable: whether clients outside Kubernetes can get in. Stateless. */
 @Singleton
 public final class ExternalAccessCondition implements ConditionSource {
+
+    private static final String CHOOSE_TLS =
+            "; set tls: {enabled: true}, or tls: {enabled: false} to send passwords and"
+                    + " data over other networks unencrypted";
 
     /** {@return where they get in, as host:port; empty where there is no such place, or not yet} */
     public static Optional<String> endpoint(RedisCluster cluster, Context<RedisCluster> context) {
@@ -45,6 +52,25 @@ public final class ExternalAccessCondition implements ConditionSource {
         if (cluster.getSpec().getExternalAccess() == null) {
             return Optional.empty();
         }
+        boolean redisUsesTls = TlsDirectives.areOn(NodeConfig.inForce(cluster, context));
+        return switch (ExternalAccessTls.of(cluster, redisUsesTls, context)) {
+            case AS_SPECIFIED -> reachability(cluster, context);
+            case REQUIRED ->
+                Optional.of(ExternallyReachable.TLS_REQUIRED.with("spec.tls is not set, so the Service "
+                        + ClusterNames.external(cluster) + " is not created" + CHOOSE_TLS));
+            case WITHHELD ->
+                Optional.of(ExternallyReachable.TLS_REMOVED.with(
+                        false, "spec.tls was removed, so the external access proxy is not started" + CHOOSE_TLS));
+            case KEPT ->
+                reachability(cluster, context)
+                        .map(state -> ExternallyReachable.TLS_REMOVED.with(
+                                state.truth() == Truth.TRUE,
+                                "spec.tls was removed, but TLS stays on because of spec.externalAccess" + CHOOSE_TLS
+                                        + ". External access: " + state.message()));
+        };
+    }
+
+    private static Optional<StatusCondition> reachability(RedisCluster cluster, Context<RedisCluster> context) {
         String name = ClusterNames.external(cluster);
         String namespace = cluster.getMetadata().getNamespace();
         Optional<String> endpoint = endpoint(cluster, context);

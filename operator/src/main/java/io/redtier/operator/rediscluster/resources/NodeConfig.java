@@ -15,6 +15,7 @@ import io.redtier.operator.rediscluster.config.MaxMemory;
 import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ExternalAccessTls;
 import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
@@ -106,7 +107,8 @@ public final class NodeConfig {
         Optional<ConfigMap> map = map(cluster, context).filter(any -> !Preconditions.isNew(cluster, context));
         boolean on = TlsDirectives.areOn(inForce(map));
         // Outside the maintenance window, running nodes stay as they are.
-        boolean wanted = maySwitch || map.isEmpty() ? ClusterSpec.wantsTls(cluster) : on;
+        boolean wanted = (maySwitch || map.isEmpty() ? ClusterSpec.wantsTls(cluster) : on)
+                || ExternalAccessTls.of(cluster, on, context) == ExternalAccessTls.KEPT;
         return TlsMove.next(
                 wanted,
                 on,

@@ -2,24 +2,22 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.workflow.Condition;
-import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
-import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ExternalAccessTls;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.Passwords;
+import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsGap;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,6 +45,18 @@ public final class Preconditions {
                                         .filter(pod -> !pod.isMarkedForDeletion()))
                         .map(object -> object.getMetadata().getLabels().get(Labels.COMPONENT))
                         .noneMatch(component -> Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component));
+    }
+
+    private static boolean hasExternalService(RedisCluster cluster, Context<RedisCluster> context) {
+        return cluster.getSpec().getExternalAccess() != null
+                && externalTls(cluster, context) != ExternalAccessTls.REQUIRED;
+    }
+
+    private static ExternalAccessTls externalTls(RedisCluster cluster, Context<RedisCluster> context) {
+        return ExternalAccessTls.of(
+                cluster,
+                TlsDirectives.areOn(DesiredState.of(cluster, context).config().live()),
+                context);
     }
 
     /** One that looks at the RedisCluster alone. */
@@ -108,7 +118,7 @@ public final class Preconditions {
     public static class LetsClientsIn implements Precondition {
         @Override
         public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return cluster.getSpec().getExternalAccess() != null;
+            return hasExternalService(cluster, context);
         }
     }
 
@@ -119,23 +129,15 @@ public final class Preconditions {
             return ExternalHost.service(cluster, context).isPresent()
                     && ExternalHost.of(cluster, context).isPresent()
                     && Passwords.of(cluster, context).isPresent()
-                    && (isPublished(cluster, context)
+                    && externalTls(cluster, context) != ExternalAccessTls.WITHHELD
+                    // External access that already works is kept and repaired, also while a change of TLS waits.
+                    && (ExternalAccessTls.isPublished(cluster, context)
                             || TlsGap.of(
                                             cluster,
                                             DesiredState.of(cluster, context)
                                                     .config()
                                                     .live())
                                     .isEmpty());
-        }
-
-        /** External access that already works is kept and repaired, also while a change of TLS waits. */
-        private static boolean isPublished(RedisCluster cluster, Context<RedisCluster> context) {
-            return ExternallyReachable.TYPE.isTrueIn(ClusterSpec.conditions(cluster))
-                    || Stream.<HasMetadata>concat(
-                                    context.getSecondaryResourcesAsStream(Deployment.class),
-                                    context.getSecondaryResourcesAsStream(Secret.class))
-                            .anyMatch(object -> object.getMetadata().getName().equals(ClusterNames.external(cluster))
-                                    && object.hasOwnerReferenceFor(cluster));
         }
     }
 
@@ -167,7 +169,7 @@ public final class Preconditions {
     public static class ManagesExternalDisruptionBudget implements Precondition {
         @Override
         public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return cluster.getSpec().getExternalAccess() != null && ClusterSpec.managesDisruptionBudgets(cluster);
+            return hasExternalService(cluster, context) && ClusterSpec.managesDisruptionBudgets(cluster);
         }
     }
 

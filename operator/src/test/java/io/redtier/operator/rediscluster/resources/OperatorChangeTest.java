@@ -61,6 +61,7 @@ class OperatorChangeTest {
             serviceMesh: Istio                                 | false
             auth: {enabled: false}                             | false
             tls: {}                                            | false
+            tls: {enabled: false}                              | true
             replicas: 4                                        | true
             config: {slowlog-max-len: "4"}                     | true
             memory: {maxMemory: 1Gi, policy: noeviction}       | true
