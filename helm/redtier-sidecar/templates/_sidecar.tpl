@@ -10,7 +10,8 @@
 {{- end }}
 
 {{/* For the initContainers of the pod. Takes the `port` on which the app listens, and if need be: `portName`, which the
-     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`; `waitForPolicy`.
+     Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`; `waitForPolicy`;
+     `sourceAddress`, Pod or Loopback.
      For the local API, see docs/local-api.md: `api`; `jobQueues`, a list, which needs `jobToken` and `quietToken`;
      `jobPort`; `jobPathPrefix`; the pod's `terminationGracePeriodSeconds`. With `api` or `jobQueues`, `port` may be left out. */}}
 {{- define "redtier-sidecar.container" -}}
@@ -27,6 +28,12 @@
     - {name: REDTIER_MANAGEMENT_PORT, value: "15901"}
     {{- with .quietToken }}
     - {name: REDTIER_QUIET_TOKEN, value: {{ . | quote }}}
+    {{- end }}
+    {{- with .sourceAddress }}
+    {{- if not (has . (list "Pod" "Loopback")) }}
+    {{- fail (printf "redtier-sidecar.container: sourceAddress is %q; use Pod or Loopback" (toString .)) }}
+    {{- end }}
+    - {name: REDTIER_SOURCE_ADDRESS, value: {{ . }}}
     {{- end }}
     {{- if $api }}
     - {name: REDTIER_API_PORT, value: "15902"}

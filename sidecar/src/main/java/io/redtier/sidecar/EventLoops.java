@@ -1,6 +1,7 @@
 package io.redtier.sidecar;
 
 import io.netty.util.NettyRuntime;
+import io.redtier.sidecar.internals.LatePortTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -17,12 +18,13 @@ final class EventLoops {
 
     static Vertx start() {
         // No files are served, so none need be unpacked: the root of the file system is read-only.
-        return Vertx.vertx(new VertxOptions()
+        VertxOptions options = new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false))
                 // One more for health and metrics.
-                .setEventLoopPoolSize(proxyCount() + 1));
+                .setEventLoopPoolSize(proxyCount() + 1);
+        return LatePortTransport.prefer(Vertx.builder().with(options)).build();
     }
 
     /**

@@ -126,6 +126,9 @@ final class SidecarContainer {
         if (annotations.appProtocol() != null) {
             environment.add(new EnvVar("REDTIER_APP_PROTOCOL", annotations.appProtocol(), null));
         }
+        if (annotations.sourceAddress() != null) {
+            environment.add(new EnvVar("REDTIER_SOURCE_ADDRESS", annotations.sourceAddress(), null));
+        }
         if (settings.logFormat() != ImageSettings.LogFormat.Text) {
             environment.add(
                     new EnvVar("REDTIER_LOG_FORMAT", settings.logFormat().name(), null));

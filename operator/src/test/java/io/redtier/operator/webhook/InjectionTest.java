@@ -167,7 +167,8 @@ class InjectionTest {
     void whatIsWrongInAnnotationsAndSettingsIsLeftOutAndSaid() {
         Injection injection = inject(
                 "true",
-                "annotations: {redtier.io/trusted-proxies: '10.0.0.0/33, 10.0.0.0/8', redtier.io/app-protocol: http2}",
+                "annotations: {redtier.io/trusted-proxies: '10.0.0.0/33, 10.0.0.0/8', redtier.io/app-protocol: http2,"
+                        + " redtier.io/source-address: localhost}",
                 "containers: [{name: a, ports: [{name: web, containerPort: 80}]}]");
 
         assertThat(injection.warnings())
@@ -177,10 +178,13 @@ class InjectionTest {
                                         "annotation redtier.io/trusted-proxies: \"10.0.0.0/33\" is not a valid CIDR block; use"),
                         second -> assertThat(second)
                                 .contains(
-                                        "annotation redtier.io/app-protocol: \"http2\" is not a supported protocol; use Http1"));
+                                        "annotation redtier.io/app-protocol: \"http2\" is not a supported protocol; use Http1"),
+                        third -> assertThat(third)
+                                .contains(
+                                        "annotation redtier.io/source-address: \"localhost\" is ignored; use Pod or Loopback"));
         assertThat(environment(injection.pod().getSpec().getInitContainers().get(0)))
                 .containsEntry("REDTIER_TRUSTED_PROXIES", "10.0.0.0/8")
-                .doesNotContainKey("REDTIER_APP_PROTOCOL");
+                .doesNotContainKeys("REDTIER_APP_PROTOCOL", "REDTIER_SOURCE_ADDRESS");
         assertThat(TrustedProxies.read("office,10.0.0.0/8").networks()).containsExactly("10.0.0.0/8");
     }
 
@@ -197,7 +201,7 @@ class InjectionTest {
         Container sidecar = inject(
                         "true",
                         "annotations: {redtier.io/port: api, redtier.io/trusted-proxies: 10.0.0.0/8,"
-                                + " redtier.io/app-protocol: H2c}",
+                                + " redtier.io/app-protocol: H2c, redtier.io/source-address: Loopback}",
                         "containers: [{name: a, ports: [{name: web, containerPort: 80}, {name: api, containerPort: 81}]}]")
                 .pod()
                 .getSpec()
@@ -206,7 +210,8 @@ class InjectionTest {
         assertThat(environment(sidecar))
                 .containsEntry("REDTIER_APP_PORT", "81")
                 .containsEntry("REDTIER_TRUSTED_PROXIES", "10.0.0.0/8")
-                .containsEntry("REDTIER_APP_PROTOCOL", "H2c");
+                .containsEntry("REDTIER_APP_PROTOCOL", "H2c")
+                .containsEntry("REDTIER_SOURCE_ADDRESS", "Loopback");
     }
 
     @Test

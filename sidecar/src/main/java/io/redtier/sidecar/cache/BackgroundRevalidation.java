@@ -3,14 +3,13 @@ package io.redtier.sidecar.cache;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
-import io.redtier.sidecar.http.AppAddress;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
@@ -41,16 +40,14 @@ final class BackgroundRevalidation {
             "HTTP2-Settings",
             "Host");
 
-    private final HttpClient client;
-    private final AppAddress app;
+    private final AppPool app;
     private final CacheContext cacheContext;
     private final CacheRules cacheRules;
     private final Set<String> running = new HashSet<>();
     private long nextWarning = System.nanoTime();
 
-    BackgroundRevalidation(HttpClient client, AppAddress app, CacheContext cacheContext, CacheRules cacheRules) {
+    BackgroundRevalidation(AppPool app, CacheContext cacheContext, CacheRules cacheRules) {
         this.cacheRules = cacheRules;
-        this.client = client;
         this.app = app;
         this.cacheContext = cacheContext;
     }
@@ -78,7 +75,7 @@ final class BackgroundRevalidation {
                 .callBlocking(() -> cacheContext.responseStore().claimRefresh(cacheRequest, cacheMatch))
                 .compose(fillLease -> fillLease == null
                         ? Future.succeededFuture()
-                        : run(uri, authority, headers, cacheRequest, cacheMatch, fillLease))
+                        : run(request, uri, authority, headers, cacheRequest, cacheMatch, fillLease))
                 .onComplete(end -> {
                     running.remove(key);
                     cacheContext.bodyMemoryBudget().release(reserved);
@@ -105,6 +102,7 @@ final class BackgroundRevalidation {
     }
 
     private Future<Void> run(
+            HttpServerRequest client,
             String uri,
             HostAndPort authority,
             MultiMap headers,
@@ -116,6 +114,7 @@ final class BackgroundRevalidation {
                 cacheRequest.cacheRule().policy().stampedeProtection().lease().toMillis();
         return app.request(
                         client,
+                        true,
                         new RequestOptions()
                                 .setMethod(HttpMethod.GET)
                                 .setURI(uri)

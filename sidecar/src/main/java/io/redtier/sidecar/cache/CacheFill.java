@@ -6,6 +6,7 @@ import io.redtier.runtime.load.Turn;
 import io.redtier.sidecar.cache.MissedRequest.Attempt;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
@@ -77,6 +78,12 @@ final class CacheFill implements CacheInterceptor {
                         ? "request"
                         : cacheMatch.found() != null ? "stale" : "miss";
         this.requestTime = cacheContext.now();
+    }
+
+    @Override
+    public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+        AppPool.markShared(context);
+        return CacheInterceptor.super.handleProxyRequest(context);
     }
 
     @Override

@@ -4,12 +4,11 @@ import io.redtier.httprules.cache.CacheAction;
 import io.redtier.httprules.request.Requests;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import io.redtier.sidecar.http.AppAddress;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.ProxyInterceptor;
 import java.time.Clock;
@@ -39,8 +38,7 @@ public final class ResponseCache {
      *
      * @param workers threads that may wait for Redis
      * @param redis   calls Redis from this event loop
-     * @param client  for background revalidation
-     * @param app     its address
+     * @param app     for background revalidation
      * @param forward forwards a request to the app, with an interceptor for this request alone
      * @param refuse  answers a request with a problem
      */
@@ -48,8 +46,7 @@ public final class ResponseCache {
             Vertx vertx,
             WorkerExecutor workers,
             LoopCalls redis,
-            HttpClient client,
-            AppAddress app,
+            AppPool app,
             BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
             BiConsumer<HttpServerRequest, Problem> refuse) {
         CacheContext cacheContext =
@@ -57,7 +54,7 @@ public final class ResponseCache {
         BiConsumer<HttpServerRequest, ProxyInterceptor> toApp =
                 (request, cache) -> forward.accept(request, withTags(request, cache));
         CacheResponder cacheResponder = new CacheResponder(
-                cacheContext, new BackgroundRevalidation(client, app, cacheContext, cacheRules), toApp, refuse);
+                cacheContext, new BackgroundRevalidation(app, cacheContext, cacheRules), toApp, refuse);
         return new Lookups(cacheRules, cacheContext, redis, toApp, new CachingHandler(cacheContext, cacheResponder));
     }
 

@@ -36,7 +36,7 @@ public record ServiceConfig(
                 read.port("REDTIER_MANAGEMENT_PORT", "9901", 0),
                 read.duration("REDTIER_SHUTDOWN_DELAY", "5s"),
                 read.duration("REDTIER_DRAIN", "20s"));
-        read.logFormat(LogFormat.VARIABLE);
+        read.choice(LogFormat.VARIABLE, LogFormat.Text);
         int[] fixed = IntStream.of(config.httpPort, config.grpcPort, config.managementPort)
                 .filter(port -> port != 0)
                 .toArray();

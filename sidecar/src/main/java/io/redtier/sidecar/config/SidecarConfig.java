@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param appHost        where the app listens; {@code REDTIER_APP_HOST}, default 127.0.0.1
  * @param appPort        {@code REDTIER_APP_PORT}, 1 to 65535; with the local API it may be unset, which gives 0: no proxy
  * @param appProtocol    what the app speaks; {@code REDTIER_APP_PROTOCOL}, default Http1
+ * @param sourceAddress  from where an app on loopback sees clients come; {@code REDTIER_SOURCE_ADDRESS}, default Pod
  * @param managementPort health and metrics; {@code REDTIER_MANAGEMENT_PORT}, default 9901; 0 takes any free one
  * @param trustedProxies whose {@code X-Forwarded-For} is believed; {@code REDTIER_TRUSTED_PROXIES}, CIDRs separated by
  *                       commas, default none
@@ -30,11 +32,38 @@ public record SidecarConfig(
         String appHost,
         int appPort,
         AppProtocol appProtocol,
+        SourceAddress sourceAddress,
         int managementPort,
         List<Network> trustedProxies,
         Duration drain,
         String quietToken,
         ApiConfig api) {
+
+    /** Creates settings with the default source address. */
+    public SidecarConfig(
+            String listenHost,
+            int listenPort,
+            String appHost,
+            int appPort,
+            AppProtocol appProtocol,
+            int managementPort,
+            List<Network> trustedProxies,
+            Duration drain,
+            String quietToken,
+            ApiConfig api) {
+        this(
+                listenHost,
+                listenPort,
+                appHost,
+                appPort,
+                appProtocol,
+                SourceAddress.Pod,
+                managementPort,
+                trustedProxies,
+                drain,
+                quietToken,
+                api);
+    }
 
     /** Returns false for a worker pod, whose app only uses the local API. */
     public boolean hasProxy() {
@@ -56,6 +85,14 @@ public record SidecarConfig(
         H2c
     }
 
+    /** The address from which clients' requests reach an app on loopback. */
+    public enum SourceAddress {
+        /** The address at which the client reached the pod. */
+        Pod,
+        /** 127.0.0.1 or ::1, for apps that trust only these addresses as their proxy. */
+        Loopback
+    }
+
     /**
      * Reads the environment.
      *
@@ -71,13 +108,15 @@ public record SidecarConfig(
                 read.port("REDTIER_LISTEN_PORT", "8080", 0),
                 read.text("REDTIER_APP_HOST", "127.0.0.1"),
                 worker ? 0 : read.port("REDTIER_APP_PORT", "", 1),
-                read.protocol("REDTIER_APP_PROTOCOL"),
+                read.choice("REDTIER_APP_PROTOCOL", AppProtocol.Http1),
+                read.choice("REDTIER_SOURCE_ADDRESS", SourceAddress.Pod),
                 read.port("REDTIER_MANAGEMENT_PORT", "9901", 0),
                 read.networks("REDTIER_TRUSTED_PROXIES"),
                 read.duration("REDTIER_DRAIN", "20s"),
                 read.text("REDTIER_QUIET_TOKEN", ""),
                 api);
-        read.logFormat(LogFormat.VARIABLE);
+        // Only validated here, because logging starts earlier.
+        read.choice(LogFormat.VARIABLE, LogFormat.Text);
         if (problems.isEmpty() && api != null) {
             api.checkPorts(config, problems);
         }
@@ -135,23 +174,17 @@ public record SidecarConfig(
             return 0;
         }
 
-        AppProtocol protocol(String name) {
-            String value = text(name, AppProtocol.Http1.name());
-            for (AppProtocol protocol : AppProtocol.values()) {
-                if (protocol.name().equals(value)) {
-                    return protocol;
+        <E extends Enum<E>> E choice(String name, E otherwise) {
+            String value = text(name, otherwise.name());
+            E[] choices = otherwise.getDeclaringClass().getEnumConstants();
+            for (E choice : choices) {
+                if (choice.name().equals(value)) {
+                    return choice;
                 }
             }
-            problems.add(name + " is \"" + value + "\"; use Http1 or H2c");
-            return AppProtocol.Http1;
-        }
-
-        /** Checks it alone: who logs has read it before. */
-        void logFormat(String name) {
-            String value = text(name, LogFormat.Text.name());
-            if (Stream.of(LogFormat.values()).map(LogFormat::name).noneMatch(value::equals)) {
-                problems.add(name + " is \"" + value + "\"; use Text or Json");
-            }
+            problems.add(name + " is \"" + value + "\"; use "
+                    + Stream.of(choices).map(Enum::name).collect(Collectors.joining(" or ")));
+            return otherwise;
         }
 
         List<Network> networks(String name) {

@@ -3,12 +3,11 @@ package io.redtier.sidecar.cors;
 import io.redtier.httprules.request.Requests;
 import io.redtier.sidecar.cors.CorsMemory.CorsPermission;
 import io.redtier.sidecar.cors.CorsMemory.Key;
-import io.redtier.sidecar.http.AppAddress;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -38,15 +37,13 @@ public final class CorsHeaders implements ProxyInterceptor {
     private static final long BURST_NANOS = 20 * STEP_NANOS;
 
     private final CorsMemory memory;
-    private final HttpClient client;
-    private final AppAddress app;
+    private final AppPool app;
     private final Map<Key, Future<CorsPermission>> asking = new HashMap<>();
     private long nextNanos = System.nanoTime() - BURST_NANOS;
 
-    /** @param client with new connections, on which nothing can go wrong that has to be tried again */
-    public CorsHeaders(CorsMemory memory, HttpClient client, AppAddress app) {
+    /** @param app with new connections, on which nothing can go wrong that has to be tried again */
+    public CorsHeaders(CorsMemory memory, AppPool app) {
         this.memory = memory;
-        this.client = client;
         this.app = app;
     }
 
@@ -142,7 +139,8 @@ public final class CorsHeaders implements ProxyInterceptor {
         Forwarding.addForwarded(headers, request);
         headers.set("Origin", key.origin()).set(ASKS_FOR_METHOD, key.method());
         return app.request(
-                        client,
+                        request,
+                        true,
                         new RequestOptions()
                                 .setMethod(HttpMethod.OPTIONS)
                                 .setURI(Requests.originForm(request.uri()))

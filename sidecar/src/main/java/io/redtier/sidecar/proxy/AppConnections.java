@@ -2,16 +2,19 @@ package io.redtier.sidecar.proxy;
 
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.http.AppAddress;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Http2Windows;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.redtier.sidecar.internals.QueuedMessages;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientConfig;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 
 /** Pools connections to the app. For one event loop. */
@@ -31,8 +34,8 @@ final class AppConnections {
     private final SidecarConfig config;
     private final Handler<HttpConnection> onOpen;
     private final AppAddress address;
-    private final HttpClient pooled;
-    private final HttpClient unpooled;
+    private final AppPool pooled;
+    private final AppPool unpooled;
     private final ConnectionReuse reuse;
     private final LargeHeadBudget largeHeads;
 
@@ -48,12 +51,8 @@ final class AppConnections {
         this.vertx = vertx;
         this.config = config;
         this.address = new AppAddress(config);
-        this.pooled = client(options());
-        this.unpooled = client(options().setKeepAlive(false));
-    }
-
-    AppAddress address() {
-        return address;
+        this.pooled = pool(true);
+        this.unpooled = pool(false);
     }
 
     LargeHeadBudget largeHeads() {
@@ -61,18 +60,18 @@ final class AppConnections {
     }
 
     /** Reuses connections. */
-    HttpClient pooled() {
+    AppPool pooled() {
         return pooled;
     }
 
     /** Opens a connection for each request. */
-    HttpClient unpooled() {
+    AppPool unpooled() {
         return unpooled;
     }
 
     /** Has connections that no other client has used: for upgrades, which can't be retried. */
-    HttpClient forUpgrades() {
-        return client(options());
+    AppPool forUpgrades() {
+        return pool(true);
     }
 
     /** Whether connections may be reused. */
@@ -80,9 +79,16 @@ final class AppConnections {
         return reuse.isAllowed();
     }
 
-    private HttpClient client(HttpClientOptions options) {
+    private AppPool pool(boolean keepAlive) {
+        return new AppPool(address, source -> client(options().setKeepAlive(keepAlive), source));
+    }
+
+    private HttpClient client(HttpClientOptions options, String source) {
+        // Vert.x ignores the local address of HttpClientOptions.
+        HttpClientConfig settings = new HttpClientConfig(options);
+        settings.getTcpConfig().setLocalAddress(source == null ? null : SocketAddress.inetSocketAddress(0, source));
         return AppAddress.clientBuilder(vertx)
-                .with(options)
+                .with(settings)
                 .with(new PoolOptions()
                         .setHttp1MaxSize(MAX_CONNECTIONS)
                         .setHttp2MaxSize(MAX_HTTP2_CONNECTIONS)

@@ -43,7 +43,7 @@ final class AppProxy {
         this.streaming = new ResponseStreaming(vertx, admitted, stalled);
         this.corsHeaders = corsHeaders;
         this.originClient = new OriginClient(connections, streaming, inFlight, stalled);
-        this.webSockets = new WebSockets(connections.forUpgrades(), connections.address());
+        this.webSockets = new WebSockets(connections.forUpgrades());
     }
 
     /**
@@ -60,7 +60,7 @@ final class AppProxy {
             return;
         }
         // Requests go down this list, responses up.
-        HttpProxy proxy = HttpProxy.reverseProxy(OPTIONS, connections.pooled())
+        HttpProxy proxy = HttpProxy.reverseProxy(OPTIONS, connections.pooled().unbound())
                 .addInterceptor(streaming)
                 .addInterceptor(forwardedHeaders)
                 .addInterceptor(cache)

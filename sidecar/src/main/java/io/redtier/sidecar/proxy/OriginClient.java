@@ -1,6 +1,7 @@
 package io.redtier.sidecar.proxy;
 
 import io.redtier.runtime.mask.Masks;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
@@ -9,7 +10,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
@@ -80,8 +80,8 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     /** The app sees the host that the client has asked for, not its own address. */
     @Override
     public Future<HttpClientRequest> create(ProxyContext context) {
-        HttpClient chosen = needsNewConnection(context) ? connections.unpooled() : connections.pooled();
-        return connections.address().request(chosen, toTheApp).compose(request -> {
+        AppPool chosen = needsNewConnection(context) ? connections.unpooled() : connections.pooled();
+        return chosen.request(context, toTheApp).compose(request -> {
             HttpServerRequest clientRequest = context.request().proxiedRequest();
             if (clientRequest.response().closed()
                     || clientRequest.response().ended()

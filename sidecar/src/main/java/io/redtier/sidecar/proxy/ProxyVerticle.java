@@ -125,7 +125,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private Handler<HttpServerRequest> chain(AdmittedRequests admitted, TicketRefunds refunds) {
         AppConnections connections =
                 new AppConnections(vertx, config, reuse, shedding.largeHeads(), shedding::watchBuffer);
-        CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled(), connections.address());
+        CorsHeaders corsHeaders = new CorsHeaders(corsMemory, connections.unpooled());
         ClientAddress clientAddress = new ClientAddress(config.trustedProxies(), untrustedProxies);
 
         AppProxy app =
@@ -136,7 +136,6 @@ public final class ProxyVerticle extends AbstractVerticle {
                 redis,
                 // Revalidated responses are stored for all: no bytes of another one may come with them.
                 connections.unpooled(),
-                connections.address(),
                 app::forward,
                 (request, problem) -> corsHeaders.answer(request, problem, true));
         return new RateLimitHandler(

@@ -2,11 +2,10 @@ package io.redtier.sidecar.proxy;
 
 import io.netty.channel.Channel;
 import io.redtier.httprules.request.Requests;
-import io.redtier.sidecar.http.AppAddress;
+import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.internals.Channels;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
@@ -22,18 +21,16 @@ final class WebSockets {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final String WEBSOCKET = "websocket";
 
-    private final HttpClient client;
-    private final AppAddress app;
+    private final AppPool app;
 
-    WebSockets(HttpClient client, AppAddress app) {
-        this.client = client;
+    WebSockets(AppPool app) {
         this.app = app;
     }
 
     /** @param clientRequest the request that opens it */
     void open(HttpServerRequest clientRequest) {
         clientRequest.resume();
-        app.request(client, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
+        app.request(clientRequest, false, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
                 .compose(request -> {
                     copyHeaders(request, clientRequest);
                     return request.connect();

@@ -40,6 +40,7 @@ class SidecarConfigTest {
         assertThat(problems(Map.of(
                         "REDTIER_LISTEN_PORT", "http",
                         "REDTIER_APP_PROTOCOL", "http2",
+                        "REDTIER_SOURCE_ADDRESS", "127.0.0.1",
                         "REDTIER_TRUSTED_PROXIES", "10.0.0.0/33",
                         "REDTIER_DRAIN", "soon")))
                 .satisfiesExactly(
@@ -48,6 +49,8 @@ class SidecarConfigTest {
                         problem -> assertThat(problem)
                                 .isEqualTo("REDTIER_APP_PORT is not set; use a port from 1 to 65535"),
                         problem -> assertThat(problem).isEqualTo("REDTIER_APP_PROTOCOL is \"http2\"; use Http1 or H2c"),
+                        problem -> assertThat(problem)
+                                .isEqualTo("REDTIER_SOURCE_ADDRESS is \"127.0.0.1\"; use Pod or Loopback"),
                         problem -> assertThat(problem)
                                 .startsWith("REDTIER_TRUSTED_PROXIES: \"10.0.0.0/33\" is not a valid CIDR block"),
                         problem -> assertThat(problem).startsWith("REDTIER_DRAIN: "));

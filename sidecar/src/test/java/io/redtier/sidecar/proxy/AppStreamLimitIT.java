@@ -53,6 +53,7 @@ class AppStreamLimitIT {
         for (int stream = 0; stream < 250; stream++) {
             used.add(get(connections
                     .pooled()
+                    .unbound()
                     .request(HttpMethod.POST, port, "127.0.0.1", "/")
                     .compose(request -> request.setChunked(true).writeHead().map(request.connection()))));
         }

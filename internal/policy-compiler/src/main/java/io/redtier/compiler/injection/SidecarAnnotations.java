@@ -13,14 +13,20 @@ import java.util.Set;
  *
  * @param trustedProxies networks; null if nothing is said about them
  * @param appProtocol what the app speaks; null if nothing is said about it that can be used
+ * @param sourceAddress from where the app sees clients come; null if the annotation is missing or invalid
  * @param waitForPolicy whether the sidecar is unready until it has a policy document
  * @param mistakes what is left out, and what to write instead
  */
 public record SidecarAnnotations(
-        List<String> trustedProxies, String appProtocol, boolean waitForPolicy, List<String> mistakes) {
+        List<String> trustedProxies,
+        String appProtocol,
+        String sourceAddress,
+        boolean waitForPolicy,
+        List<String> mistakes) {
 
     private static final String TRUSTED_PROXIES = "redtier.io/trusted-proxies";
     static final String APP_PROTOCOL = "redtier.io/app-protocol";
+    private static final String SOURCE_ADDRESS = "redtier.io/source-address";
     private static final String WAIT_FOR_POLICY = "redtier.io/wait-for-policy";
     private static final Set<String> PROTOCOLS = Set.of("Http1", "H2c");
 
@@ -37,13 +43,18 @@ public record SidecarAnnotations(
                     + "\" is not a supported protocol; use Http1 or H2c");
             protocol = null;
         }
+        String source = annotations.get(SOURCE_ADDRESS);
+        if (source != null && !source.equals("Pod") && !source.equals("Loopback")) {
+            mistakes.add("annotation " + SOURCE_ADDRESS + ": \"" + source + "\" is ignored; use Pod or Loopback");
+            source = null;
+        }
         String wait = Objects.requireNonNullElse(annotations.get(WAIT_FOR_POLICY), "false");
         if (!wait.equals("true") && !wait.equals("false")) {
             mistakes.add("annotation " + WAIT_FOR_POLICY + ": \"" + wait + "\" is ignored; use \"true\" or \"false\"");
         }
         mistakes.addAll(LocalApiAnnotations.of(pod).mistakes());
         return new SidecarAnnotations(
-                said == null ? null : proxies.networks(), protocol, wait.equals("true"), List.copyOf(mistakes));
+                said == null ? null : proxies.networks(), protocol, source, wait.equals("true"), List.copyOf(mistakes));
     }
 
     /**
