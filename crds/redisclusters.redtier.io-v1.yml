@@ -4055,8 +4055,9 @@ spec:
                     type: object
                 type: object
               externalAccess:
-                description: 'Exposes Redis to clients outside Kubernetes. Default:
-                  not exposed.'
+                description: 'Exposes Redis to clients outside Kubernetes. New external
+                  access also needs tls, which may have enabled: false. Default: not
+                  exposed.'
                 properties:
                   annotations:
                     additionalProperties:

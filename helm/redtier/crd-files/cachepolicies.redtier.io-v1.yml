@@ -140,6 +140,21 @@ spec:
                               set methods: [GET] or [GET, HEAD]'
                             rule: self.all(m, m in ['GET', 'HEAD']) && self.exists(m,
                               m == 'GET')
+                        neutralHeaders:
+                          items:
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-validations:
+                          - message: use complete header names without wildcards,
+                              for example X-App-Version
+                            rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))
+                          - message: 'Cookie and Authorization cannot be neutral;
+                              send Cache-Control: public from the app instead'
+                            rule: self.all(h, !h.matches('^(?i)(cookie|authorization)$'))
                         paths:
                           items:
                             maxLength: 256
@@ -1651,13 +1666,14 @@ spec:
                         cacheMode:
                           description: 'Which responses are cached. OriginHeaders:
                             only responses that the app marks as cacheable with public,
-                            s-maxage, max-age or Expires. Anonymous: also unmarked
-                            responses, if the request has no cookie or other credentials.
-                            All: also unmarked responses for any client, so each page
-                            must be identical for all users; responses to requests
-                            with Authorization, or with a header that a RateLimitPolicy
-                            of the workload declares as a token or secret, are cached
-                            only if the app allows it. Default: Anonymous.'
+                            s-maxage, max-age or Expires. Anonymous: marked and unmarked
+                            responses to requests that have only neutral headers,
+                            and responses with public or s-maxage. All: marked and
+                            unmarked responses for any client, so each page must be
+                            identical for all users; responses to requests with Authorization,
+                            or with a header that a RateLimitPolicy of the workload
+                            declares as a token or secret, are cached only if the
+                            app allows it. Default: Anonymous.'
                           enum:
                           - All
                           - Anonymous
@@ -1665,11 +1681,11 @@ spec:
                           type: string
                         identityHeaders:
                           description: 'Request headers that identify a user, for
-                            example X-User-Id. Like a request with a cookie, a request
-                            with one of these headers is not anonymous. The headers
-                            of common authentication proxies and gateways need not
-                            be listed. Changing the list discards the cached responses.
-                            Default: none.'
+                            example X-User-Id. Every header that is not neutral counts
+                            as such anyway. Listing a header overrides its neutrality,
+                            and keeps it out of the condition ResponsesNotCached.
+                            Changing the list discards the cached responses. Default:
+                            none.'
                           items:
                             maxLength: 64
                             minLength: 1
@@ -1729,6 +1745,27 @@ spec:
                               set methods: [GET] or [GET, HEAD]'
                             rule: self.all(m, m in ['GET', 'HEAD']) && self.exists(m,
                               m == 'GET')
+                        neutralHeaders:
+                          description: 'Request headers that identify nobody and do
+                            not change the response, for example X-App-Version. A
+                            request is anonymous only if all its headers are neutral.
+                            The headers of browsers, common proxies, CDNs and tracing
+                            need not be listed. Changing the list discards the cached
+                            responses. Default: none.'
+                          items:
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-validations:
+                          - message: use complete header names without wildcards,
+                              for example X-App-Version
+                            rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&+.^_|~-]+$'))
+                          - message: 'Cookie and Authorization cannot be neutral;
+                              send Cache-Control: public from the app instead'
+                            rule: self.all(h, !h.matches('^(?i)(cookie|authorization)$'))
                         paths:
                           description: Path patterns of the requests to cache, for
                             example "/api/products/*". * matches any text within a
@@ -2930,8 +2967,8 @@ spec:
                         properties:
                           key:
                             description: The cache key without its prefix, truncated
-                              to 128 characters. Control characters are written as
-                              hexadecimal escapes.
+                              to 128 characters. Credentials are masked with ***.
+                              Control characters are written as hexadecimal escapes.
                             type: string
                           reads:
                             description: Estimated number of reads in the minute before
@@ -2995,11 +3032,11 @@ spec:
                 description: 'Conditions: Accepted and Enforced. Also present while
                   they apply: NotIntercepted (requests bypass the sidecar that the
                   workload''s pods request), ResponsesNotCached (sidecars do not cache
-                  responses to requests with cookies, and the policy does not specify
-                  whether they should), ValuesNotCached (applications report values
-                  or keys that they cannot cache), Suspended (spec.suspend is true)
-                  and CachesNotEmptied (a requested or automatic purge cannot be performed).
-                  The API reference lists all conditions and their reasons.'
+                  responses to requests with cookies or unknown headers), ValuesNotCached
+                  (applications report values or keys that they cannot cache), Suspended
+                  (spec.suspend is true) and CachesNotEmptied (a requested or automatic
+                  purge cannot be performed). The API reference lists all conditions
+                  and their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -3199,7 +3236,7 @@ spec:
                         properties:
                           key:
                             description: The rate limit key, for example a client
-                              address.
+                              address. Credentials are masked with ***.
                             type: string
                           rejected:
                             description: Minimum number of requests with this key
@@ -3237,12 +3274,12 @@ spec:
                           description: Number of attempts.
                           type: integer
                         error:
-                          description: 'The start of the error of the last attempt.
-                            Omitted with reportTopKeys: false.'
+                          description: 'The start of the error of the last attempt,
+                            with credentials masked. Omitted with reportTopKeys: false.'
                           type: string
                         id:
-                          description: 'ID of the job. Omitted with reportTopKeys:
-                            false.'
+                          description: 'ID of the job, with evident credentials masked.
+                            Omitted with reportTopKeys: false.'
                           type: string
                         time:
                           description: Time at which the job became a dead letter
@@ -3618,8 +3655,9 @@ spec:
                         properties:
                           key:
                             description: The Redis key, truncated to 128 characters.
-                              Control characters and bytes that are not UTF-8 are
-                              written as hexadecimal escapes.
+                              Credentials are masked with ***. Control characters
+                              and bytes that are not UTF-8 are written as hexadecimal
+                              escapes.
                             type: string
                           memoryBytes:
                             description: Memory of the key when it was sampled, in

@@ -1980,10 +1980,10 @@ spec:
                             type: integer
                           subjects:
                             description: The subjects, that is, values of the key
-                              as status.limits[].topKeys shows them. Separate the
-                              parts of a key with a vertical bar. Write a secret key
-                              part as its hash, which kubectl redtier explain request
-                              shows.
+                              as status.limits[].topKeys shows them, but without masks.
+                              Separate the parts of a key with a vertical bar. Write
+                              a secret key part as its hash, which kubectl redtier
+                              explain request shows.
                             items:
                               type: string
                             maxItems: 10000
@@ -2265,7 +2265,9 @@ spec:
                         notClientCidrs:
                           description: 'Networks in CIDR notation whose clients are
                             exempt from the limit. With rate.limit 0, only clients
-                            in these networks are allowed. Default: none.'
+                            in these networks are allowed. A forwarded request is
+                            exempt only if its forwarded addresses are listed too.
+                            Default: none.'
                           items:
                             maxLength: 64
                             type: string
@@ -2669,8 +2671,8 @@ spec:
                         properties:
                           key:
                             description: The cache key without its prefix, truncated
-                              to 128 characters. Control characters are written as
-                              hexadecimal escapes.
+                              to 128 characters. Credentials are masked with ***.
+                              Control characters are written as hexadecimal escapes.
                             type: string
                           reads:
                             description: Estimated number of reads in the minute before
@@ -2734,11 +2736,11 @@ spec:
                 description: 'Conditions: Accepted and Enforced. Also present while
                   they apply: NotIntercepted (requests bypass the sidecar that the
                   workload''s pods request), ResponsesNotCached (sidecars do not cache
-                  responses to requests with cookies, and the policy does not specify
-                  whether they should), ValuesNotCached (applications report values
-                  or keys that they cannot cache), Suspended (spec.suspend is true)
-                  and CachesNotEmptied (a requested or automatic purge cannot be performed).
-                  The API reference lists all conditions and their reasons.'
+                  responses to requests with cookies or unknown headers), ValuesNotCached
+                  (applications report values or keys that they cannot cache), Suspended
+                  (spec.suspend is true) and CachesNotEmptied (a requested or automatic
+                  purge cannot be performed). The API reference lists all conditions
+                  and their reasons.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -2938,7 +2940,7 @@ spec:
                         properties:
                           key:
                             description: The rate limit key, for example a client
-                              address.
+                              address. Credentials are masked with ***.
                             type: string
                           rejected:
                             description: Minimum number of requests with this key
@@ -2976,12 +2978,12 @@ spec:
                           description: Number of attempts.
                           type: integer
                         error:
-                          description: 'The start of the error of the last attempt.
-                            Omitted with reportTopKeys: false.'
+                          description: 'The start of the error of the last attempt,
+                            with credentials masked. Omitted with reportTopKeys: false.'
                           type: string
                         id:
-                          description: 'ID of the job. Omitted with reportTopKeys:
-                            false.'
+                          description: 'ID of the job, with evident credentials masked.
+                            Omitted with reportTopKeys: false.'
                           type: string
                         time:
                           description: Time at which the job became a dead letter
@@ -3357,8 +3359,9 @@ spec:
                         properties:
                           key:
                             description: The Redis key, truncated to 128 characters.
-                              Control characters and bytes that are not UTF-8 are
-                              written as hexadecimal escapes.
+                              Credentials are masked with ***. Control characters
+                              and bytes that are not UTF-8 are written as hexadecimal
+                              escapes.
                             type: string
                           memoryBytes:
                             description: Memory of the key when it was sampled, in
