@@ -115,7 +115,8 @@ class PolicyChangeIT {
                                 && report.error() == null
                                 && report.caches()
                                         .equals(Map.of(
-                                                "products", new CacheCounts(1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0))));
+                                                "products",
+                                                new CacheCounts(1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0))));
             }
             assertThat(redis.hgetAll(KeySchema.reportsKey(WORKLOAD))).isEmpty();
             assertThat(redis.zcard(KeySchema.instancesKey(WORKLOAD))).isZero();

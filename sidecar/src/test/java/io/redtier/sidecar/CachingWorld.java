@@ -104,6 +104,7 @@ final class CachingWorld implements AutoCloseable {
                         "127.0.0.1",
                         origin.port(),
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         trustedProxies,
                         Duration.ofSeconds(20),
@@ -138,7 +139,14 @@ final class CachingWorld implements AutoCloseable {
                 .invalidation(CacheEntry.Invalidation.Delete)
                 .build()
                 .withHttp(new HttpCaching(
-                        List.of("GET", "HEAD"), List.of(paths), List.of(vary), null, List.of(), List.of(), List.of(), false));
+                        List.of("GET", "HEAD"),
+                        List.of(paths),
+                        List.of(vary),
+                        null,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        false));
     }
 
     /**

@@ -62,6 +62,7 @@ final class ConservationWorld implements AutoCloseable {
                 "127.0.0.1",
                 app.actualPort(),
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ZERO,

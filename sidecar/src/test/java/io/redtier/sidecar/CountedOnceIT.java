@@ -50,6 +50,7 @@ class CountedOnceIT {
                         "127.0.0.1",
                         app.port(),
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         List.of(Network.parse("127.0.0.0/8")),
                         Duration.ZERO,

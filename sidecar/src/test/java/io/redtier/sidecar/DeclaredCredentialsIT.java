@@ -67,7 +67,8 @@ class DeclaredCredentialsIT {
                                                 List.of("/all/**"),
                                                 List.of(),
                                                 CacheMode.All,
-                                                List.of(), List.of(),
+                                                List.of(),
+                                                List.of(),
                                                 List.of(),
                                                 false)),
                         "listed", cache("/listed/**")),
@@ -130,10 +131,12 @@ class DeclaredCredentialsIT {
         greets("/neutral/page", "X-Edge");
         world.change("neutral", cache("/neutral/**"));
         for (int i = 0; i < 10; i++) {
-            assertThat(status(world.get("/neutral/page", "X-Edge", "fra", "X-Hops", "2"))).endsWith("detail=x-edge");
+            assertThat(status(world.get("/neutral/page", "X-Edge", "fra", "X-Hops", "2")))
+                    .endsWith("detail=x-edge");
         }
         try (Jedis redis = new Jedis(world.redis.host(), 6379)) {
-            eventually().untilAsserted(() -> assertThat(redis.hvals("redtier:reports:{shop/deployment/hello}").toString())
+            eventually().untilAsserted(() -> assertThat(redis.hvals("redtier:reports:{shop/deployment/hello}")
+                            .toString())
                     .contains("\"x-edge\":10", "\"x-hops\":10"));
         }
 
@@ -165,7 +168,8 @@ class DeclaredCredentialsIT {
                                 List.of("/listed/**"),
                                 List.of(),
                                 null,
-                                List.of("X-Request-Id"), List.of(),
+                                List.of("X-Request-Id"),
+                                List.of(),
                                 List.of(),
                                 false)));
 

@@ -208,6 +208,7 @@ class EnvoyProtocolIT {
                 "127.0.0.1",
                 world.service.grpcPort(),
                 SidecarConfig.AppProtocol.H2c,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ZERO,

@@ -64,6 +64,7 @@ class ExcessBytesIT {
                 "127.0.0.1",
                 app.port(),
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofMillis(1),

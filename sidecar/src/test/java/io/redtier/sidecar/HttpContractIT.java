@@ -34,6 +34,7 @@ class HttpContractIT {
                 "127.0.0.1",
                 appPort,
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(20),

@@ -23,7 +23,14 @@ import redis.clients.jedis.Jedis;
 class IgnoredRequestPartsIT {
     private static final CacheEntry PLAIN = CachingWorld.cache("/*");
     private static final CacheEntry IGNORING = PLAIN.withHttp(new HttpCaching(
-            List.of("GET", "HEAD"), List.of("/*"), List.of(), null, List.of(), List.of(), List.of("utm_*", "fbclid"), true));
+            List.of("GET", "HEAD"),
+            List.of("/*"),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            List.of("utm_*", "fbclid"),
+            true));
 
     private static CachingWorld world;
 

@@ -140,6 +140,7 @@ class LargeResponseHeadersIT {
                 "127.0.0.1",
                 origin.port(),
                 SidecarConfig.AppProtocol.H2c,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofMillis(1),

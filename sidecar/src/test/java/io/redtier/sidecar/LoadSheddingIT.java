@@ -124,6 +124,7 @@ class LoadSheddingIT {
                 "127.0.0.1",
                 port,
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ZERO,

@@ -32,7 +32,17 @@ class MannersIT {
 
     private static Sidecar sidecar(SidecarConfig.AppProtocol protocol) {
         Sidecar started = new Sidecar(new SidecarConfig(
-                "127.0.0.1", 0, "127.0.0.1", APP.port(), protocol, 0, List.of(), Duration.ofMillis(1), "", null));
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                APP.port(),
+                protocol,
+                SidecarConfig.SourceAddress.Pod,
+                0,
+                List.of(),
+                Duration.ofMillis(1),
+                "",
+                null));
         started.start();
         return started;
     }

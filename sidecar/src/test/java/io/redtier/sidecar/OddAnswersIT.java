@@ -37,7 +37,17 @@ class OddAnswersIT {
 
     private static Sidecar sidecar(int port, SidecarConfig.AppProtocol protocol) {
         Sidecar started = new Sidecar(new SidecarConfig(
-                "127.0.0.1", 0, "127.0.0.1", port, protocol, 0, List.of(), Duration.ofMillis(1), "", null));
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                port,
+                protocol,
+                SidecarConfig.SourceAddress.Pod,
+                0,
+                List.of(),
+                Duration.ofMillis(1),
+                "",
+                null));
         started.start();
         return started;
     }

@@ -218,6 +218,7 @@ class PermitsAndCostsIT {
                 "127.0.0.1",
                 world.origin.port(),
                 SidecarConfig.AppProtocol.H2c,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ZERO,

@@ -53,7 +53,14 @@ class PrivateResponsesIT {
     private static CacheEntry mode(CacheMode mode, String paths) {
         return cache(paths)
                 .withHttp(new HttpCaching(
-                        List.of("GET", "HEAD"), List.of(paths), List.of(), mode, List.of(), List.of(), List.of(), false));
+                        List.of("GET", "HEAD"),
+                        List.of(paths),
+                        List.of(),
+                        mode,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        false));
     }
 
     /** As an app with sessions does that says neither Vary nor Cache-Control. */

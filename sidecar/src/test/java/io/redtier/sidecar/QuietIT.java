@@ -42,6 +42,7 @@ class QuietIT {
                 ITSELF,
                 app.port(),
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(1),

@@ -120,7 +120,17 @@ class RejectedRequestsIT {
         String client = world.newClient();
         String ticket = ticket(client);
         SidecarConfig config = new SidecarConfig(
-                "127.0.0.1", 0, "127.0.0.1", 1, SidecarConfig.AppProtocol.Http1, 0, List.of(), Duration.ZERO, "", null);
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                1,
+                SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
+                0,
+                List.of(),
+                Duration.ZERO,
+                "",
+                null);
         try (Sidecar full = new Sidecar(config, workload(), new LoadLimits(100, 0, 100, 100))) {
             full.start();
             assertThat(world.get(full.port(), "/", TICKET, ticket).statusCode()).isEqualTo(503);

@@ -69,6 +69,7 @@ class SidecarIT {
                         "127.0.0.1",
                         appPort,
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         trusted,
                         Duration.ofSeconds(20),

@@ -23,6 +23,7 @@ public final class Sidecars {
                         "127.0.0.1",
                         app.port(),
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         List.of(),
                         Duration.ofSeconds(5),

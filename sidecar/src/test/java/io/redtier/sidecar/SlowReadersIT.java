@@ -68,6 +68,7 @@ class SlowReadersIT {
                 "127.0.0.1",
                 app.actualPort(),
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(1),

@@ -97,6 +97,7 @@ class TracingIT {
                         "127.0.0.1",
                         world.origin.port(),
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         List.of(),
                         Duration.ZERO,

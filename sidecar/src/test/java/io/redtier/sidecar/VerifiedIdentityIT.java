@@ -61,6 +61,7 @@ class VerifiedIdentityIT {
                         "127.0.0.1",
                         app.port(),
                         SidecarConfig.AppProtocol.Http1,
+                        SidecarConfig.SourceAddress.Pod,
                         0,
                         List.of(),
                         Duration.ofSeconds(1),

@@ -163,7 +163,8 @@ public interface PolicyConditions {
 
     interface ResponsesNotCached {
         ConditionType TYPE = badIfTrue(
-                "ResponsesNotCached", "Present while sidecars do not cache responses to requests that may identify a user.");
+                "ResponsesNotCached",
+                "Present while sidecars do not cache responses to requests that may identify a user.");
         Reason NOT_MARKED_BY_APP = TYPE.problem(
                 "NotMarkedByApp",
                 "Requests have cookies or identity headers, the app does not mark the responses as public, and the policy does not set `cacheMode`.");

@@ -145,7 +145,10 @@ public record InstanceReport(
         /** Returns the sum of both counts. */
         public LimitCounts plus(LimitCounts other) {
             return new LimitCounts(
-                    allowed + other.allowed, rejected + other.rejected, shadowRejected + other.shadowRejected, sum(topKeys, other.topKeys));
+                    allowed + other.allowed,
+                    rejected + other.rejected,
+                    shadowRejected + other.shadowRejected,
+                    sum(topKeys, other.topKeys));
         }
     }
 

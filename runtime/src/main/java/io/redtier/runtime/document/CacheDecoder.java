@@ -262,7 +262,8 @@ final class CacheDecoder {
 
     private static List<String> neutralHeaders(DocumentNode node) {
         List<String> names = headerNames(node, "neutralHeaders", "X-App-Version");
-        if (names.stream().anyMatch(name -> name.equalsIgnoreCase("Cookie") || name.equalsIgnoreCase("Authorization"))) {
+        if (names.stream()
+                .anyMatch(name -> name.equalsIgnoreCase("Cookie") || name.equalsIgnoreCase("Authorization"))) {
             node.error(
                     "neutralHeaders",
                     "Cookie and Authorization cannot be neutral; send Cache-Control: public from the app instead");

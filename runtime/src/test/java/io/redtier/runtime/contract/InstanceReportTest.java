@@ -15,12 +15,14 @@ class InstanceReportTest {
                 {"instance": "a", "generation": 1, "revision": "r",
                  "caches": {"pages": {"hits": 1, "misses": 2, "loads": 3, "stampedesAverted": 4}}}
                 """).orElseThrow();
-        assertThat(earlier.caches()).containsEntry("pages", new CacheCounts(1, 2, 3, 4, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0));
+        assertThat(earlier.caches())
+                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0));
         InstanceReport later = InstanceReport.read("""
                 {"instance": "a", "generation": 1, "revision": "r",
                  "caches": {"pages": {"hits": 1, "misses": 2, "loads": 3, "stampedesAverted": 4, "withheld": 5, "x": 6}}}
                 """).orElseThrow();
-        assertThat(later.caches()).containsEntry("pages", new CacheCounts(1, 2, 3, 4, 5, Map.of(), Map.of(), 0, 0, 0, 0, 0));
+        assertThat(later.caches())
+                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 5, Map.of(), Map.of(), 0, 0, 0, 0, 0));
         assertThat(InstanceReport.read(later.write())).contains(later);
     }
 

@@ -54,8 +54,8 @@ class PendingSetTest {
 
     @Test
     void anOverflowPurgesAResponseCacheAndFreesItsMemory() {
-        CacheEntry responses = POLICY.withHttp(
-                new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
+        CacheEntry responses = POLICY.withHttp(new HttpCaching(
+                List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
 
         set.add(responses, Target.keys(List.of("2")), null);
 

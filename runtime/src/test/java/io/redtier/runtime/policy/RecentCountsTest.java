@@ -22,7 +22,8 @@ class RecentCountsTest {
     @Test
     void staleReadsAlsoCountAsHits() {
         count("redtier.cache.calls", "cache", "products", "stale", 3);
-        assertThat(counts.caches()).containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 3, 0));
+        assertThat(counts.caches())
+                .containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 3, 0));
     }
 
     @Test

@@ -110,15 +110,20 @@ public record CacheRequest(
 
     /** Returns whether a refusal names a header that is no credential, so that the app or the policy could allow sharing. */
     boolean isWithheld(String refusal) {
-        return credentials.identities().contains(refusal) || credentials.unknown().contains(refusal);
+        return credentials.identities().contains(refusal)
+                || credentials.unknown().contains(refusal);
     }
 
     /** Counts a withheld response. Names several unknown headers together, because the owner must declare all of them. */
     void countIfWithheld(String refusal) {
         if (isWithheld(refusal)) {
             List<String> unknown = credentials.unknown();
-            cacheRule.steps().withheld(
-                    unknown.contains(refusal) ? unknown.subList(0, Math.min(MAX_COUNTED_HEADERS, unknown.size())) : List.of(refusal));
+            cacheRule
+                    .steps()
+                    .withheld(
+                            unknown.contains(refusal)
+                                    ? unknown.subList(0, Math.min(MAX_COUNTED_HEADERS, unknown.size()))
+                                    : List.of(refusal));
         }
     }
 

@@ -39,32 +39,6 @@ public record SidecarConfig(
         String quietToken,
         ApiConfig api) {
 
-    /** Creates settings with the default source address. */
-    public SidecarConfig(
-            String listenHost,
-            int listenPort,
-            String appHost,
-            int appPort,
-            AppProtocol appProtocol,
-            int managementPort,
-            List<Network> trustedProxies,
-            Duration drain,
-            String quietToken,
-            ApiConfig api) {
-        this(
-                listenHost,
-                listenPort,
-                appHost,
-                appPort,
-                appProtocol,
-                SourceAddress.Pod,
-                managementPort,
-                trustedProxies,
-                drain,
-                quietToken,
-                api);
-    }
-
     /** Returns false for a worker pod, whose app only uses the local API. */
     public boolean hasProxy() {
         return appPort != 0;

@@ -76,8 +76,9 @@ class CredentialHeadersTest {
 
     @Test
     void headersAreSortedByWhatIsKnownOfThem() {
-        CredentialHeaders headers =
-                new CredentialHeaders(http("'identityHeaders': ['X-Request-Id'], 'neutralHeaders': ['X-Edge', 'X-Key'], 'vary': ['X-Shop']"), secret("X-Key"));
+        CredentialHeaders headers = new CredentialHeaders(
+                http("'identityHeaders': ['X-Request-Id'], 'neutralHeaders': ['X-Edge', 'X-Key'], 'vary': ['X-Shop']"),
+                secret("X-Key"));
         assertThat(headers.find(headers("X-B Authorization X-Key Cookie X-Request-ID X-Shop X-A Accept X-EDGE")))
                 .isEqualTo(new Credentials(
                         true, List.of("x-key"), List.of("cookie", "x-request-id"), List.of("x-a", "x-b")));
@@ -91,7 +92,11 @@ class CredentialHeadersTest {
 
     @Test
     void responsesOfOtherRulesHaveOtherKeys() {
-        assertThat(Stream.of("'cacheMode': 'All'", "'cacheMode': 'OriginHeaders'", "'identityHeaders': ['Via']", "'neutralHeaders': ['X-Edge']")
+        assertThat(Stream.of(
+                                "'cacheMode': 'All'",
+                                "'cacheMode': 'OriginHeaders'",
+                                "'identityHeaders': ['Via']",
+                                "'neutralHeaders': ['X-Edge']")
                         .map(fields -> new CredentialHeaders(http(fields), List.of()).fingerprint()))
                 .doesNotHaveDuplicates()
                 .doesNotContain(DEFAULTS.fingerprint());

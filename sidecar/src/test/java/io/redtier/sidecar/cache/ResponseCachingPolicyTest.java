@@ -31,8 +31,8 @@ public class ResponseCachingPolicyTest {
                 .onRedisFailure(new CacheEntry.OnRedisFailure(mode, null))
                 .invalidation(CacheEntry.Invalidation.Delete)
                 .build()
-                .withHttp(
-                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
+                .withHttp(new HttpCaching(
+                        List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
     }
 
     private static final CacheEntry POLICY = policy(CacheEntry.OnRedisFailure.Mode.Bypass);

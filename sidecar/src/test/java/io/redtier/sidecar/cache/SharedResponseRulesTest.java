@@ -20,8 +20,8 @@ class SharedResponseRulesTest {
 
     private static CacheEntry policy(CacheMode mode) {
         return ResponseCachingPolicyTest.policy(CacheEntry.OnRedisFailure.Mode.Bypass)
-                .withHttp(
-                        new HttpCaching(List.of("GET"), List.of("/**"), List.of(), mode, List.of(), List.of(), List.of(), false));
+                .withHttp(new HttpCaching(
+                        List.of("GET"), List.of("/**"), List.of(), mode, List.of(), List.of(), List.of(), false));
     }
 
     /** @param lines separated by semicolons */

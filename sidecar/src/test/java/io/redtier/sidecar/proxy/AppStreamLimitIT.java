@@ -42,6 +42,7 @@ class AppStreamLimitIT {
                 "127.0.0.1",
                 port,
                 SidecarConfig.AppProtocol.H2c,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(1),

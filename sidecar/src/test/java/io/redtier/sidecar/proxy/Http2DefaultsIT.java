@@ -69,6 +69,7 @@ class Http2DefaultsIT {
                 "127.0.0.1",
                 app.actualPort(),
                 protocol,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(1),

@@ -43,6 +43,7 @@ class OriginClientIT {
                 "127.0.0.1",
                 app.port(),
                 SidecarConfig.AppProtocol.Http1,
+                SidecarConfig.SourceAddress.Pod,
                 0,
                 List.of(),
                 Duration.ofSeconds(1),

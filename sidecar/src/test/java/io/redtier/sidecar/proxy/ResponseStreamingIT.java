@@ -270,7 +270,17 @@ class ResponseStreamingIT {
 
     private static Sidecar sidecar(int appPort, SidecarConfig.AppProtocol protocol) {
         Sidecar sidecar = new Sidecar(new SidecarConfig(
-                "127.0.0.1", 0, "127.0.0.1", appPort, protocol, 0, List.of(), Duration.ofSeconds(1), "", null));
+                "127.0.0.1",
+                0,
+                "127.0.0.1",
+                appPort,
+                protocol,
+                SidecarConfig.SourceAddress.Pod,
+                0,
+                List.of(),
+                Duration.ofSeconds(1),
+                "",
+                null));
         sidecar.start();
         return sidecar;
     }

@@ -60,7 +60,8 @@ final class CapacityPolicies {
                 List.of("/cached/*"),
                 List.of(),
                 HttpCaching.CacheMode.All,
-                List.of(), List.of(),
+                List.of(),
+                List.of(),
                 List.of(),
                 false);
         Map<String, CacheEntry> caches =

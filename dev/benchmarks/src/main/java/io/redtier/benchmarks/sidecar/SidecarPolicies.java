@@ -69,7 +69,8 @@ final class SidecarPolicies {
                         List.of(paths),
                         List.of(),
                         HttpCaching.CacheMode.All,
-                        List.of(), List.of(),
+                        List.of(),
+                        List.of(),
                         List.of(),
                         false));
     }

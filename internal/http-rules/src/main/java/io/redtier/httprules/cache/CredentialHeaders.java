@@ -11,8 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -44,7 +43,7 @@ public final class CredentialHeaders {
     /** @param limits those of the workload, which name its tokens and secrets */
     public CredentialHeaders(HttpCaching cache, Collection<LimitEntry> limits) {
         // A later line overrides an earlier one.
-        SortedMap<String, Kind> all = new TreeMap<>();
+        Map<String, Kind> all = new TreeMap<>();
         put(all, NeutralHeaders.ALL, Kind.NEUTRAL);
         put(all, cache.neutralHeaders(), Kind.NEUTRAL);
         put(all, List.of("cookie"), Kind.IDENTITY);
@@ -61,8 +60,8 @@ public final class CredentialHeaders {
     }
 
     /** Returns the headers that limits declare as a token or as a secret key part, in lower case. */
-    private static SortedSet<String> secrets(Collection<LimitEntry> limits) {
-        SortedSet<String> names = new TreeSet<>();
+    private static Set<String> secrets(Collection<LimitEntry> limits) {
+        Set<String> names = new TreeSet<>();
         for (LimitEntry limit : limits) {
             if (limit.jwt() != null) {
                 names.add(limit.jwt().header().toLowerCase(Locale.ROOT));
@@ -88,7 +87,7 @@ public final class CredentialHeaders {
 
     /** Returns the credentials among the headers of a request. */
     public Credentials find(MultiMap headers) {
-        SortedMap<String, Kind> found = null;
+        Map<String, Kind> found = null;
         for (Map.Entry<String, String> header : headers) {
             Kind kind = kinds.get(header.getKey(), Kind.UNKNOWN);
             if (kind != Kind.NEUTRAL) {
@@ -105,7 +104,7 @@ public final class CredentialHeaders {
                         names(found, Kind.UNKNOWN));
     }
 
-    private static List<String> names(SortedMap<String, Kind> found, Kind kind) {
+    private static List<String> names(Map<String, Kind> found, Kind kind) {
         return found.containsValue(kind)
                 ? found.keySet().stream()
                         .filter(name -> found.get(name) == kind)

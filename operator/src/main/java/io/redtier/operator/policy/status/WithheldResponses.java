@@ -60,9 +60,14 @@ public final class WithheldResponses {
         return unknownHeaders(caches)
                 .or(() -> previous.filter(condition -> idle
                                 && ResponsesNotCached.UNKNOWN_HEADERS.matches(condition)
-                                && Objects.equals(condition.getObservedGeneration(), policy.metadata().generation()))
+                                && Objects.equals(
+                                        condition.getObservedGeneration(),
+                                        policy.metadata().generation()))
                         .map(condition -> ResponsesNotCached.UNKNOWN_HEADERS.with(condition.getMessage())))
-                .or(() -> identities(caches, previous.filter(ResponsesNotCached.NOT_MARKED_BY_APP::matches).isPresent()));
+                .or(() -> identities(
+                        caches,
+                        previous.filter(ResponsesNotCached.NOT_MARKED_BY_APP::matches)
+                                .isPresent()));
     }
 
     private static Optional<StatusCondition> unknownHeaders(List<Cache> caches) {
@@ -82,15 +87,17 @@ public final class WithheldResponses {
 
     /** Stays until the policy sets a {@code cacheMode}, so that the condition does not come and go with the requests. */
     private static Optional<StatusCondition> identities(List<Cache> caches, boolean known) {
-        List<Cache> undecided =
-                caches.stream().filter(cache -> cache.http().cacheMode() == null).toList();
+        List<Cache> undecided = caches.stream()
+                .filter(cache -> cache.http().cacheMode() == null)
+                .toList();
         boolean reported = undecided.stream()
                 .anyMatch(cache -> cache.withheldBy().keySet().stream().anyMatch(cache::isIdentity));
         if (undecided.isEmpty() || !(known || reported)) {
             return Optional.empty();
         }
         String headers = Stream.concat(
-                        Stream.of("Cookie"), undecided.stream().flatMap(cache -> cache.http().identityHeaders().stream()))
+                        Stream.of("Cookie"),
+                        undecided.stream().flatMap(cache -> cache.http().identityHeaders().stream()))
                 .distinct()
                 .collect(Listing.names());
         String fields = undecided.stream()

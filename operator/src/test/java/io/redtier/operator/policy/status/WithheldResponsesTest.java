@@ -51,7 +51,8 @@ class WithheldResponsesTest {
         return status(policy, 100, withheld == 0 ? Map.of() : Map.of("cookie", withheld), before);
     }
 
-    private static PolicyStatus status(Policy policy, long requests, Map<String, Long> withheldBy, PolicyStatus before) {
+    private static PolicyStatus status(
+            Policy policy, long requests, Map<String, Long> withheldBy, PolicyStatus before) {
         assertThat(policy.validation().errors()).isEmpty();
         PolicyDocument document = PolicyDocument.of(
                         HELLO, Map.of(), policy.part().caches(), Map.of(), Map.of())
@@ -99,7 +100,8 @@ class WithheldResponsesTest {
             assertThat(condition.getStatus()).isEqualTo("True");
             assertThat(condition.getReason()).isEqualTo("NotMarkedByApp");
             assertThat(condition.getMessage())
-                    .contains("with Cookie are", "Cache-Control: public", "set All in spec.caches.pages.http.cacheMode;");
+                    .contains(
+                            "with Cookie are", "Cache-Control: public", "set All in spec.caches.pages.http.cacheMode;");
         });
         assertThat(Conditions.find(warned.getConditions(), "Accepted")
                         .orElseThrow()
@@ -124,11 +126,17 @@ class WithheldResponsesTest {
 
         assertThat(condition(warned)).hasValueSatisfying(condition -> {
             assertThat(condition.getReason()).isEqualTo("UnknownHeaders");
-            assertThat(condition.getMessage()).contains("user: x-app, x-edge in spec.caches.pages.", "http.neutralHeaders");
+            assertThat(condition.getMessage())
+                    .contains("user: x-app, x-edge in spec.caches.pages.", "http.neutralHeaders");
         });
-        assertThat(condition(status(anonymous, 0, Map.of(), warned))).as("without requests").isEqualTo(condition(warned));
-        assertThat(condition(status(anonymous, 100, Map.of(), warned))).as("without the headers").isEmpty();
+        assertThat(condition(status(anonymous, 0, Map.of(), warned)))
+                .as("without requests")
+                .isEqualTo(condition(warned));
+        assertThat(condition(status(anonymous, 100, Map.of(), warned)))
+                .as("without the headers")
+                .isEmpty();
         Policy declared = policy("{paths: [\"/**\"], neutralHeaders: [X-Edge], vary: [X-App]}");
-        assertThat(condition(status(declared, 100, Map.of("x-edge", 90L, "x-app", 10L), warned))).isEmpty();
+        assertThat(condition(status(declared, 100, Map.of("x-edge", 90L, "x-app", 10L), warned)))
+                .isEmpty();
     }
 }

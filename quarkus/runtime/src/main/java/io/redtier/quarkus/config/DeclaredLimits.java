@@ -88,7 +88,8 @@ public interface DeclaredLimits {
 
         /**
          * Networks in CIDR notation whose clients are exempt from the limit. With rate.limit 0, only clients in these
-         * networks are allowed. Default: none. Separate values with commas.
+         * networks are allowed. A forwarded request is exempt only if its forwarded addresses are listed too. Default:
+         * none. Separate values with commas.
          */
         @WithName("when.not-client-cidrs")
         Optional<String> whenNotClientCidrs();
