@@ -70,7 +70,7 @@ final class ResponseHistory {
         if (last == null) {
             return !request.credentials().namesUser();
         }
-        return match.vary().containsAll(last.vary())
+        return (!request.credentials().namesUser() || match.vary().containsAll(last.vary()))
                 && SharedResponseRules.storeRefusal(
                                 request.credentials(),
                                 last.cacheControl(),

@@ -1,0 +1,54 @@
+package io.redtier.sidecar.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.httprules.cache.RequestCacheControl;
+import io.redtier.runtime.document.CacheEntry.OnRedisFailure.Mode;
+import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
+import io.vertx.core.MultiMap;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ResponseHistoryTest {
+    private static final CacheRule RULE =
+            CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), null);
+    private static final CacheMatch MISS = new CacheMatch("shop/page", List.of(), null, "v", 0);
+
+    private static CacheRequest request(String header) {
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap().add(header, "a");
+        return new CacheRequest(
+                RULE,
+                "/page",
+                MISS.key(),
+                new CacheRequest.Target("shop", "/page", null),
+                headers,
+                RequestCacheControl.NONE,
+                RULE.credentialHeaders().find(headers));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # header | the last response | its Vary | waits
+            Accept   |                   |          | true
+            X-Edge   |                   |          | true
+            Cookie   |                   |          | false
+            X-Edge   | max-age           |          | false
+            Cookie   | max-age           |          | false
+            X-Edge   | public            |          | true
+            Cookie   | public            |          | true
+            X-Edge   | max-age           | x-edge   | true
+            Cookie   | max-age           | cookie   | false
+            """)
+    void aRequestWaitsForAnotherIfItsResponseMayBeShared(String header, String last, String vary, boolean waits) {
+        ResponseHistory history = new ResponseHistory();
+        if (last != null) {
+            ResponseCacheControl control = new ResponseCacheControl(60_000, 0, 0, false, last.equals("public"));
+            List<String> varies = vary == null ? List.of() : List.of(vary);
+            history.recordShared(
+                    request("Accept"), MISS, new CachedResponse(200, List.of(), new byte[0], 0, control, varies, "v"));
+        }
+        assertThat(history.promisesSharing(request(header), MISS)).isEqualTo(waits);
+    }
+}
