@@ -91,6 +91,7 @@ class SourceAddressIT {
                 return sources.stream().anyMatch(source -> source.endsWith("revalidates"));
             });
             assertThat(sources).contains(POD + " revalidates").doesNotContain(LOCALHOST + " revalidates");
+            assertThat(sources).contains("forwarded for " + POD).doesNotContain("forwarded for " + LOCALHOST);
 
             assertThat(status(LOCALHOST, HttpVersion.HTTP_1_1, "/admin")).isEqualTo(403);
             assertThat(status(OTHER, HttpVersion.HTTP_1_1, "/admin")).isEqualTo(403);
@@ -113,6 +114,7 @@ class SourceAddressIT {
         String source = request.remoteAddress().hostAddress();
         if (request.path().equals("/stale")) {
             sources.add(source + (request.headers().contains("If-None-Match") ? " revalidates" : ""));
+            sources.add("forwarded for " + request.getHeader("X-Forwarded-For"));
             request.response()
                     .putHeader("Cache-Control", "public, max-age=1, stale-while-revalidate=600")
                     .putHeader("Age", "5")

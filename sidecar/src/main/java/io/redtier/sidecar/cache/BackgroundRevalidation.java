@@ -114,7 +114,7 @@ final class BackgroundRevalidation {
                 cacheRequest.cacheRule().policy().stampedeProtection().lease().toMillis();
         return app.request(
                         client,
-                        true,
+                        headers,
                         new RequestOptions()
                                 .setMethod(HttpMethod.GET)
                                 .setURI(uri)

@@ -140,7 +140,7 @@ public final class CorsHeaders implements ProxyInterceptor {
         headers.set("Origin", key.origin()).set(ASKS_FOR_METHOD, key.method());
         return app.request(
                         request,
-                        true,
+                        headers,
                         new RequestOptions()
                                 .setMethod(HttpMethod.OPTIONS)
                                 .setURI(Requests.originForm(request.uri()))

@@ -80,7 +80,7 @@ public final class AppAddress {
             return direct;
         }
         String peer = hostOf(client);
-        boolean local = peer.equals(IPV4_LOCALHOST) || peer.equals(IPV6_LOCALHOST);
+        boolean local = isLocalhost(peer);
         if (local && (!shared || acceptsOnlyLocalhost)) {
             return direct;
         }
@@ -129,6 +129,11 @@ public final class AppAddress {
             return host.contains(":") ? NetUtil.LOCALHOST6 : NetUtil.LOCALHOST4;
         }
         return address != null && address.isLoopbackAddress() ? address : null;
+    }
+
+    /** @param peer the address of a connection, as Vert.x spells it */
+    static boolean isLocalhost(String peer) {
+        return peer.equals(IPV4_LOCALHOST) || peer.equals(IPV6_LOCALHOST);
     }
 
     private static boolean isLocalhost(InetAddress address) {

@@ -1,6 +1,7 @@
 package io.redtier.sidecar.http;
 
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,20 +43,31 @@ public final class AppPool {
 
     /** Opens the request that the proxy forwards. */
     public Future<HttpClientRequest> request(ProxyContext context, RequestOptions options) {
-        return request(context.request().proxiedRequest(), context.get(SHARED, Boolean.class) != null, options);
+        return request(
+                context.request().proxiedRequest(),
+                context.get(SHARED, Boolean.class) == null
+                        ? null
+                        : context.request().headers(),
+                options);
     }
 
     /**
      * Opens a request, and sets the server of {@code options}.
      *
-     * @param shared whether other clients may get the response
+     * @param shared the headers for the app if other clients may get the response, and otherwise null. In their
+     *     {@code X-Forwarded-For}, the source address replaces a peer on localhost
      */
-    public Future<HttpClientRequest> request(HttpServerRequest client, boolean shared, RequestOptions options) {
-        AppDialer dialer = address.dialer(client.remoteAddress(), client.localAddress(), shared);
+    public Future<HttpClientRequest> request(HttpServerRequest client, MultiMap shared, RequestOptions options) {
+        AppDialer dialer = address.dialer(client.remoteAddress(), client.localAddress(), shared != null);
         return dialer.request(route -> route.source() == null
                 ? unbound.request(options.setServer(route.target()))
                 : bySource.computeIfAbsent(route.source(), newClient)
                         .request(options.setServer(route.target()))
+                        .onSuccess(request -> {
+                            if (shared != null) {
+                                Forwarding.replaceLocalPeer(shared, route.source());
+                            }
+                        })
                         .onFailure(failure -> {
                             if (failure instanceof IOException && !AppDialer.isRefusal(failure)) {
                                 address.forget(dialer);

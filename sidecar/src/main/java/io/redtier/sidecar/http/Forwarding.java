@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import java.util.List;
+import java.util.Objects;
 
 /** Forwards headers as every proxy must: {@code X-Forwarded-For}, hop-by-hop headers and {@code Expect}. */
 public final class Forwarding {
@@ -34,6 +35,15 @@ public final class Forwarding {
                 FORWARDED_FOR, headers.contains(FORWARDED_FOR) ? joined(headers.getAll(FORWARDED_FOR), peer) : peer);
         if (!headers.contains(FORWARDED_PROTO)) {
             headers.add(FORWARDED_PROTO, request.isSSL() ? "https" : "http");
+        }
+    }
+
+    /** Replaces the peer that {@link #addForwarded} has added, if that peer is localhost. */
+    static void replaceLocalPeer(MultiMap headers, String address) {
+        String hops = Objects.requireNonNullElse(headers.get(FORWARDED_FOR), "");
+        int peer = hops.lastIndexOf(' ') + 1;
+        if (AppAddress.isLocalhost(hops.substring(peer))) {
+            headers.set(FORWARDED_FOR, hops.substring(0, peer) + address);
         }
     }
 

@@ -30,7 +30,7 @@ final class WebSockets {
     /** @param clientRequest the request that opens it */
     void open(HttpServerRequest clientRequest) {
         clientRequest.resume();
-        app.request(clientRequest, false, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
+        app.request(clientRequest, null, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
                 .compose(request -> {
                     copyHeaders(request, clientRequest);
                     return request.connect();
