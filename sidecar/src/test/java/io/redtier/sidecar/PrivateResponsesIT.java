@@ -137,6 +137,20 @@ class PrivateResponsesIT {
     }
 
     @Test
+    void aUsersPageLeavesTheVisitorsPageInTheCache() throws Exception {
+        greets("/c/stays", "Cache-Control", "max-age=1, stale-while-revalidate=600", "Age", "5");
+        world.hit("/c/stays");
+        for (int i = 0; i < 5; i++) {
+            assertThat(world.get("/c/stays", ANN).body()).isEqualTo("you are session=ann");
+        }
+
+        origin.answer(
+                "/c/stays", request -> request.response().setStatusCode(500).end());
+
+        assertThat(world.get("/c/stays").body()).isEqualTo("you are null");
+    }
+
+    @Test
     void requestsWithAnUnknownHeaderShareTheFirstLoadOfAPublicPage() {
         origin.answer(
                 "/c/cold",

@@ -162,15 +162,19 @@ final class CacheFill implements CacheInterceptor {
             notCacheable();
             return delete.detail();
         }
+        String detail = ((FillDecision.Keep) decision).detail();
         if (status >= 500) {
             failed(status);
+        } else if (cacheRequest.isWithheld(detail)) {
+            cacheRequest.countIfWithheld(detail);
+            notShared();
         } else {
             if (status == 304) {
                 cacheRequest.cacheRule().origin().tap().uncached(cacheMatch.key());
             }
             abandon();
         }
-        return ((FillDecision.Keep) decision).detail();
+        return detail;
     }
 
     @Override
@@ -188,10 +192,14 @@ final class CacheFill implements CacheInterceptor {
         return cacheRequest.cacheRule().origin().isAtReserve(cacheMatch.key());
     }
 
-    /** The response is not cacheable, so that the stored one is outdated. */
-    private void notCacheable() {
+    private void notShared() {
         cacheRequest.cacheRule().origin().tap().uncached(cacheMatch.key());
         unshared();
+    }
+
+    /** The response is not cacheable, so that the stored one is outdated. */
+    private void notCacheable() {
+        notShared();
         if (replaces) {
             cacheContext.runBlocking(() -> cacheContext.responseStore().delete(cacheRequest, cacheMatch));
         }

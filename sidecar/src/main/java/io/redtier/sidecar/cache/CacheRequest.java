@@ -110,8 +110,7 @@ public record CacheRequest(
 
     /** Returns whether a refusal names a header that is no credential, so that the app or the policy could allow sharing. */
     boolean isWithheld(String refusal) {
-        return credentials.identities().contains(refusal)
-                || credentials.unknown().contains(refusal);
+        return credentials.hasIdentityOrUnknown(refusal);
     }
 
     /** Counts a withheld response. Names several unknown headers together, because the owner must declare all of them. */

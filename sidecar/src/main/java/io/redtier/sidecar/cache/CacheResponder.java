@@ -53,6 +53,7 @@ record CacheResponder(
                 && Freshness.mayServeWithoutRedis(stored, cacheRequest.requestCacheControl());
         boolean stale = !fresh
                 && !withoutRedis
+                && cacheRequest.mayReplace(stored)
                 && Freshness.mayServeWhileRevalidating(
                         stored, cacheRule.policy(), cacheRequest.requestCacheControl(), now);
         boolean needsApp = !fresh && !withoutRedis && !stale;

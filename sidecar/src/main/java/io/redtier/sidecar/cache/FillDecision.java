@@ -49,7 +49,11 @@ sealed interface FillDecision {
         ResponseCachingPolicy.Decision decision = ResponseCachingPolicy.decide(
                 notModified ? stored.status() : head.status(), headers, credentials, policy, now);
         if (decision.cacheControl() == null) {
-            return new Delete(decision.refusal());
+            // One user's page says nothing about the visitors' page, unless the app has stopped calling it public.
+            boolean personal = stored != null
+                    && !stored.cacheControl().shared()
+                    && credentials.hasIdentityOrUnknown(decision.refusal());
+            return personal ? new Keep(decision.refusal()) : new Delete(decision.refusal());
         }
         if (notModified) {
             return new Freshen(headers, decision.cacheControl());

@@ -6,6 +6,7 @@ import io.redtier.httprules.cache.Credentials;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.OverBudget;
 import io.vertx.core.MultiMap;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,6 +67,25 @@ class FillDecisionTest {
                 new FillDecision.Head(status, headers(header), length),
                 Credentials.NONE,
                 OverBudget.mark(POLICY, overBudget),
+                NOW);
+        assertThat(text(decision)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, max-age=60, keep cookie", "true, max-age=60, delete cookie", "false, private, delete private"})
+    void aUsersResponseDeletesOnlyWhatTheAppHasWithdrawn(boolean wasPublic, String control, String expected) {
+        CachedResponse stored = Revalidation.response(
+                200,
+                STORED.headerMap(),
+                STORED.body(),
+                NOW,
+                STORED.cacheControl().withShared(wasPublic),
+                "v");
+        FillDecision decision = FillDecision.of(
+                stored,
+                new FillDecision.Head(200, headers("Cache-Control: " + control), 3),
+                new Credentials(false, List.of(), List.of("cookie"), List.of()),
+                POLICY,
                 NOW);
         assertThat(text(decision)).isEqualTo(expected);
     }

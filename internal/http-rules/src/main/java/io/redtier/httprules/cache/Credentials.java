@@ -23,4 +23,9 @@ public record Credentials(boolean authorized, List<String> secrets, List<String>
     public boolean namesUser() {
         return authorized || !secrets.isEmpty() || !identities.isEmpty();
     }
+
+    /** Returns whether the request has this header, and the header is neither {@code Authorization} nor a secret. */
+    public boolean hasIdentityOrUnknown(String name) {
+        return identities.contains(name) || unknown.contains(name);
+    }
 }
