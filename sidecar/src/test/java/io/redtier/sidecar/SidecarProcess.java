@@ -105,7 +105,8 @@ final class SidecarProcess implements AutoCloseable {
     static String call(int port, String line, String body) throws IOException {
         try (Socket socket = ApiWorld.send(
                 port,
-                line + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nRedtier-Api: 1\r\nConnection: close\r\n"
+                line + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nConnection: close\r\n"
+                        + (line.contains(" /v1/") ? "Redtier-Api: 1\r\n" : "")
                         + (body.isEmpty() ? "" : "Content-Length: " + body.length() + "\r\n") + "\r\n" + body)) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

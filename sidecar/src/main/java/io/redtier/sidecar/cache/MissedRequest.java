@@ -63,6 +63,10 @@ final class MissedRequest {
     private FillLease fillLease;
     private boolean redisAnswers;
     private boolean alone;
+
+    /** Whether the request competes with other instances for the lease. Otherwise it waits at most for this instance. */
+    private boolean exclusive;
+
     private int waits;
 
     /** Whether the request has waited since its last lookup. It keeps no stale response in memory meanwhile. */
@@ -89,12 +93,14 @@ final class MissedRequest {
         waited = false;
         caller.setOptional(lookup.reload() != null && lookup.reload().hasFallback());
         CacheLoads loads = cacheRule.origin().loads();
-        String key = cacheRequest.loadKey(missed);
+        String key = responses.history().waitKey(cacheRequest, missed);
         alone = ++waits > MAX_WAITS
                 || cacheRequest.requestCacheControl().reload()
-                || !loads.shares(key, caller)
-                || !responses.history().promisesSharing(cacheRequest, missed);
-        await(alone ? loads.alone(caller) : loads.join(key, caller, withRedis, null));
+                || key == null
+                || !loads.shares(key, caller);
+        // The lease in Redis is for the URL, so it would make requests with other values of their headers wait too.
+        exclusive = !alone && key.equals(cacheRequest.loadKey(missed));
+        await(alone ? loads.alone(caller) : loads.join(key, caller, withRedis && exclusive, null));
     }
 
     private void await(CompletableFuture<Turn> next) {
@@ -118,6 +124,7 @@ final class MissedRequest {
             lead(load);
         } else if (turn instanceof Turn.Alone) {
             alone = true;
+            exclusive = false;
             await(cacheRule.origin().loads().alone(caller));
         } else {
             release().onComplete(released -> end(turn));
@@ -178,7 +185,7 @@ final class MissedRequest {
 
     private Future<LeaseAnswer> claim() {
         return cacheContext
-                .callBlocking(() -> responses.claim(cacheRequest, cacheMatch, !alone))
+                .callBlocking(() -> responses.claim(cacheRequest, cacheMatch, exclusive))
                 .map(claimed -> {
                     fillLease = claimed.fillLease();
                     return claimed.answer();
@@ -195,7 +202,7 @@ final class MissedRequest {
 
     /** During a wait, the lease may have expired, the path may have changed, and the response may have been stored. */
     private void lead(Load load) {
-        if (!redisAnswers || (!waited && (!alone || fillLease != null))) {
+        if (!redisAnswers || (!waited && (exclusive || fillLease != null))) {
             fill(load);
             return;
         }

@@ -2,6 +2,8 @@ package io.redtier.sidecar.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.redtier.httprules.cache.Credentials;
+import io.redtier.runtime.document.HttpCaching.CacheMode;
 import io.redtier.runtime.invalidation.VersionMarker.Role;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
@@ -52,32 +54,34 @@ final class ResponseHistory {
     }
 
     /**
-     * Returns whether a request should wait for another. A request that names a user does so only if the URL is known to be
-     * shared. A request with only unknown headers also waits if nothing is known, or a proxy's header would end the stampede
-     * protection of public pages.
+     * Returns the key of the load for which a request should wait, or null if waiting is unlikely to help. A request that
+     * names a user waits only if the URL is known to be shared. Until then, requests with unknown headers wait for those with
+     * the same values: users do not wait for each other, and a proxy's header does not end the stampede protection.
      */
-    boolean promisesSharing(CacheRequest request, CacheMatch match) {
+    String waitKey(CacheRequest request, CacheMatch match) {
         if (wasUnshared(request, match)) {
-            return false;
+            return null;
         }
-        if (request.credentials().isNone()) {
-            return true;
+        String key = request.loadKey(match);
+        Credentials credentials = request.credentials();
+        if (credentials.isNone()) {
+            return key;
         }
         if (match.found() != null && !match.isForOthers(request)) {
-            return request.mayReplace(match.response());
+            return request.mayReplace(match.response()) ? key : null;
         }
         Audience last = shared.getIfPresent(request.url());
-        if (last == null) {
-            return !request.credentials().namesUser();
+        if (last != null) {
+            CacheMode mode = request.cacheRule().policy().http().cacheModeOrDefault();
+            if (!SharedResponseRules.storeRefusal(credentials, last.cacheControl(), last.marked(), last.vary(), mode)
+                    .isEmpty()) {
+                return null;
+            }
+            if (match.vary().containsAll(last.vary())) {
+                return key;
+            }
         }
-        return (!request.credentials().namesUser() || match.vary().containsAll(last.vary()))
-                && SharedResponseRules.storeRefusal(
-                                request.credentials(),
-                                last.cacheControl(),
-                                last.marked(),
-                                last.vary(),
-                                request.cacheRule().policy().http().cacheModeOrDefault())
-                        .isEmpty();
+        return credentials.namesUser() ? null : ResponseKeys.of(key, credentials.unknown(), request.headers());
     }
 
     private static String lastWrite(CacheMatch match) {

@@ -16,8 +16,8 @@ class ResponseHistoryTest {
             CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), null);
     private static final CacheMatch MISS = new CacheMatch("shop/page", List.of(), null, "v", 0);
 
-    private static CacheRequest request(String header) {
-        MultiMap headers = MultiMap.caseInsensitiveMultiMap().add(header, "a");
+    private static CacheRequest request(String header, String value) {
+        MultiMap headers = MultiMap.caseInsensitiveMultiMap().add(header, value);
         return new CacheRequest(
                 RULE,
                 "/page",
@@ -30,25 +30,30 @@ class ResponseHistoryTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # header | the last response | its Vary | waits
-            Accept   |                   |          | true
-            X-Edge   |                   |          | true
-            Cookie   |                   |          | false
-            X-Edge   | max-age           |          | false
-            Cookie   | max-age           |          | false
-            X-Edge   | public            |          | true
-            Cookie   | public            |          | true
-            X-Edge   | max-age           | x-edge   | true
-            Cookie   | max-age           | cookie   | false
+            # header | the last response | its Vary | waits for
+            Accept   |                   |          | all
+            X-Edge   |                   |          | equal values
+            Cookie   |                   |          | nobody
+            X-Edge   | max-age           |          | nobody
+            Cookie   | max-age           |          | nobody
+            X-Edge   | public            |          | all
+            Cookie   | public            |          | all
+            X-Edge   | max-age           | x-edge   | equal values
+            Cookie   | max-age           | cookie   | nobody
             """)
-    void aRequestWaitsForAnotherIfItsResponseMayBeShared(String header, String last, String vary, boolean waits) {
+    void aRequestWaitsForAnotherIfItsResponseMayBeShared(String header, String last, String vary, String waits) {
         ResponseHistory history = new ResponseHistory();
         if (last != null) {
             ResponseCacheControl control = new ResponseCacheControl(60_000, 0, 0, false, last.equals("public"));
             List<String> varies = vary == null ? List.of() : List.of(vary);
             history.recordShared(
-                    request("Accept"), MISS, new CachedResponse(200, List.of(), new byte[0], 0, control, varies, "v"));
+                    request("Accept", "a"),
+                    MISS,
+                    new CachedResponse(200, List.of(), new byte[0], 0, control, varies, "v"));
         }
-        assertThat(history.promisesSharing(request(header), MISS)).isEqualTo(waits);
+        String key = history.waitKey(request(header, "a"), MISS);
+        String other = history.waitKey(request(header, "b"), MISS);
+        assertThat(key == null ? "nobody" : key.equals(other) ? "all" : "equal values")
+                .isEqualTo(waits);
     }
 }
