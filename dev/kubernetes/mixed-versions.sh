@@ -122,6 +122,8 @@ expect_shared_tag() {
   expect "a tagged value" "$(api_field .stored "$1" PUT "$path?tag=$3" 1)" true
   expect "the other pod's read" "$(api_field .status "$2" GET "$path?lease=false")" hit
   expect "the other pod's invalidation" "$(api "$2" POST tags/invalidate "{\"tags\": [\"$3\"]}")" ""
+  # The promise for other processes is one second.
+  sleep 1
   expect "the next read" "$(api_field .status "$1" GET "$path?lease=false")" miss
 }
 
