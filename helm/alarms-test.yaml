@@ -288,6 +288,18 @@ tests:
           - {labels: '{alertname="RedtierWriteBehindDeadLetters", namespace="bad"}', value: 1}
       - {expr: 'count(ALERTS)', eval_time: 60m, exp_samples: []}
 
+  - name: dead letters that count toward maxPending
+    interval: 1m
+    input_series:
+      - {series: 'redtier_operator_acting', values: '1x60'}
+      - {series: 'redtier_policy_write_behind_changes{namespace="bad", name="mail", cache="views", state="dead"}', values: '110000x60'}
+      - {series: 'redtier_policy_write_behind_changes{namespace="good", name="mail", cache="views", state="dead"}', values: '10000x60'}
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing"})
+        eval_time: 60m
+        exp_samples:
+          - {labels: '{alertname="RedtierWriteBehindDeadLetters", namespace="bad"}', value: 1}
+
   - name: caches that drop invalidations
     interval: 1m
     input_series:

@@ -342,10 +342,11 @@ groups:
       - alert: RedtierWriteBehindDeadLetters
         expr: |
           max by (namespace, name, cache) (delta(redtier_policy_write_behind_changes{state="dead"}[30m])) > 0
+            or max by (namespace, name, cache) (redtier_policy_write_behind_changes{state="dead"}) > 10000
         labels: {severity: warning}
         annotations:
           summary: Write-behind changes have become dead letters
-          description: Cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has more dead letters than 30 minutes ago. The origin lacks these changes.
+          description: Cache {{ $labels.cache }} of CachePolicy {{ $labels.namespace }}/{{ $labels.name }} has more dead letters than 30 minutes ago, or more than 10,000. The origin lacks these changes. Dead letters beyond 10,000 count toward maxPending, at which writes fail.
           runbook_url: docs/runbooks.md#redtierwritebehinddeadletters
       - alert: RedtierOperatorNotActing
         expr: absent(redtier_operator_acting == 1)

@@ -9,10 +9,13 @@ if not dead then
 end
 redis.call('XDEL', KEYS[1], ARGV[1])
 local key = dead[2][2]
-if redis.call('HGET', KEYS[5], key) ~= ARGV[1] then
+local newest = redis.call('HGET', KEYS[5], key)
+if newest == ARGV[1] or newest == 'outdated ' .. ARGV[1] then
+  redis.call('HDEL', KEYS[5], key)
+end
+if newest ~= ARGV[1] then
   return {key, 0}
 end
-redis.call('HDEL', KEYS[5], key)
 local failures = redis.call('HGET', KEYS[4], key)
 if failures == '0' then
   redis.call('HDEL', KEYS[4], key)

@@ -12,7 +12,10 @@ for i = 2, #ARGV, 2 do
   redis.call('XDEL', KEYS[2], id)
   -- Dead letters of the key are older than what was written, and must not be written over it.
   redis.call('HDEL', KEYS[4], key)
-  redis.call('HDEL', KEYS[5], key)
+  local letter = redis.call('HGET', KEYS[5], key)
+  if letter then
+    redis.call('HSET', KEYS[5], key, 'outdated ' .. string.match(letter, '%S+$'))
+  end
   if redis.call('HGET', KEYS[3], key) == id then
     redis.call('HDEL', KEYS[3], key)
   end

@@ -1,8 +1,8 @@
--- Counts a failure of the change of one key; after the last attempt it is a dead letter.
+-- Counts a failure of the change of one key; after the last attempt it becomes a dead letter, which replaces the
+-- previous dead letter of that key.
 -- KEYS 1 owner of the partition, 2 stream of changes, 3 hash of each key's newest change, 4 hash of failures by key,
 --   5 hash of each key's newest dead letter, 6 stream of dead letters
--- ARGV 1 flusher, 2 key, 3 error, 4 most failures, 5 most dead letters, of which the oldest go, 6.. ids of the changes,
---   the newest last
+-- ARGV 1 flusher, 2 key, 3 error, 4 most failures, 5.. ids of the changes, the newest last
 -- Reply 1 it is a dead letter | 0 it is tried again | 2 a newer one waits, which is written instead | -1 another flusher
 --   has the partition, nothing written
 -- Not safe to repeat: it counts.
@@ -21,25 +21,21 @@ if not superseded then
   end
   local change = redis.call('XRANGE', KEYS[2], id, id)[1]
   if change then
-    while redis.call('XLEN', KEYS[6]) >= tonumber(ARGV[5]) do
-      local oldest = redis.call('XRANGE', KEYS[6], '-', '+', 'COUNT', 1)[1]
-      redis.call('XDEL', KEYS[6], oldest[1])
-      if redis.call('HGET', KEYS[5], oldest[2][2]) == oldest[1] then
-        redis.call('HDEL', KEYS[5], oldest[2][2])
-        if redis.call('HGET', KEYS[4], oldest[2][2]) == '0' then
-          redis.call('HDEL', KEYS[4], oldest[2][2])
-        end
-      end
+    local previous = redis.call('HGET', KEYS[5], key)
+    local letter = redis.call('XADD', KEYS[6], '*', 'key', key, 'value', change[2][4], 'error', ARGV[3], 'attempts', failures,
+      'format', 2)
+    if previous and newest then
+      redis.call('XDEL', KEYS[6], string.match(previous, '%S+$'))
     end
-    redis.call('HSET', KEYS[5], key, redis.call('XADD', KEYS[6], '*', 'key', key, 'value', change[2][4], 'error', ARGV[3],
-      'attempts', failures, 'format', 2))
+    -- The flusher ran behind_adopt.lua when it took the partition, so that script can skip all letters up to this one.
+    redis.call('HSET', KEYS[5], key, letter, '', letter)
     -- No failures yet of whatever comes next. Writing a change of the key removes this field, which marks
     -- the dead letter as outdated.
     redis.call('HSET', KEYS[4], key, 0)
   end
   redis.call('HDEL', KEYS[3], key)
 end
-for i = 6, #ARGV do
+for i = 5, #ARGV do
   redis.call('XDEL', KEYS[2], ARGV[i])
 end
 if superseded then

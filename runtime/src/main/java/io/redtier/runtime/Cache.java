@@ -94,7 +94,7 @@ public interface Cache<T> {
      *     or for which Redis has no memory, invalidates the key. With {@code Fail}, a full Redis keeps the previous value
      * @throws IllegalArgumentException with {@code WriteBehind}, if the value is too large or would lose data as JSON
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail} or {@code WriteBehind}
-     * @throws WriteBehindFullException if too many changes are pending
+     * @throws WriteBehindFullException if too many changes are pending or have become dead letters
      */
     boolean put(String key, T value);
 

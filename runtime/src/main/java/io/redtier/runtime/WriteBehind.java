@@ -41,7 +41,7 @@ public interface WriteBehind<T> {
      * How many changes there are.
      *
      * @param pending   to be written
-     * @param dead      failed for good; about the newest 10000 are kept
+     * @param dead      dead letters; each key's newest is kept, and those beyond 10,000 count toward {@code maxPending}
      * @param oldestAge since when the oldest one waits; 0 if none does
      */
     record Stats(long pending, long dead, Duration oldestAge) {}

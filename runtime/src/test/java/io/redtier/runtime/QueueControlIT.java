@@ -132,6 +132,27 @@ class QueueControlIT {
     }
 
     @Test
+    void aDocumentWithoutMaxDeadLettersDeletesNone() {
+        String json = new String(
+                        PolicyDocuments.write(document(1, Duration.ofHours(1), 2, false)), StandardCharsets.UTF_8)
+                .replace(",\"maxDeadLetters\":2", "");
+        Queue<String> mails = start(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)));
+        try (Jedis redis = REDIS.server().connect()) {
+            redis.eval("for i = 1, 10000 do redis.call('ZADD', KEYS[1], i, i) end", 1, KEYS + ":dead");
+        }
+        mails.addAll(List.of(job("first"), job("second"), job("last")));
+
+        mails.work(job -> {
+            if (!job.id().equals("last")) {
+                throw new DoNotRetryException("no mailbox");
+            }
+        });
+
+        awaitState(mails, "last", JobInfo.State.Completed);
+        assertThat(mails.stats().dead()).isEqualTo(10_002);
+    }
+
+    @Test
     void doNotRetryMakesDeadLettersAndThoseAboveTheMaximumAreCounted() {
         Queue<String> mails = start(document(1, Duration.ofHours(1), 2, false));
         mails.addAll(Stream.of("1", "2", "3", "4", "5").map(QueueControlIT::job).toList());

@@ -58,7 +58,8 @@ public class QueueSpec {
     private String keepCompleted;
 
     @JsonPropertyDescription(
-            "Number of dead letters that are kept. Above it, the oldest are deleted, which the status counts. Default: 10000.")
+            "Number of dead letters that are kept. Above it, the oldest are deleted, which the status counts. The highest"
+                    + " value keeps all dead letters. Default: 10000000.")
     @Min(1)
     @Max(10_000_000)
     private Integer maxDeadLetters;

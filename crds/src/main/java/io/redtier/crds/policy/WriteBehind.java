@@ -33,8 +33,9 @@ public class WriteBehind {
     private Integer batchSize;
 
     @JsonPropertyDescription(
-            "Number of pending changes at which further changes are rejected. Keys are divided into eight partitions,"
-                    + " and each partition can hold an eighth of this number. Default: 100000.")
+            "Number of pending changes at which further changes are rejected. Dead letters beyond 10000 count as"
+                    + " pending. Keys are divided into eight partitions, and each partition can hold an eighth of both"
+                    + " numbers. Default: 100000.")
     @Min(1)
     @Max(10_000_000)
     @Default("100000")

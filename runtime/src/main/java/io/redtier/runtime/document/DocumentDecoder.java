@@ -32,7 +32,7 @@ final class DocumentDecoder {
     private static final long MAX_WORKERS = 1000;
     private static final long MAX_ATTEMPTS = 100;
     private static final long MAX_QUEUE_RATE = 1_000_000;
-    private static final long MAX_DEAD_LETTERS = 10_000_000;
+    private static final long MAX_DEAD_LETTERS = QueueEntry.DEFAULT_MAX_DEAD_LETTERS;
 
     private final List<DocumentError> errors = new ArrayList<>();
     private Set<String> clusterNames = Set.of();
@@ -196,7 +196,7 @@ final class DocumentDecoder {
                 new QueueEntry.Backoff(initial, (int) backoff.integer("factor", 2L, 1, 10), max),
                 node.duration("visibilityTimeout", Duration.ofSeconds(30), Duration.ofSeconds(1)),
                 node.duration("keepCompleted", Duration.ofHours(1), Duration.ZERO),
-                (int) node.integer("maxDeadLetters", (long) QueueEntry.DEFAULT_MAX_DEAD_LETTERS, 1, MAX_DEAD_LETTERS),
+                (int) node.integer("maxDeadLetters", MAX_DEAD_LETTERS, 1, MAX_DEAD_LETTERS),
                 node.bool("paused", false),
                 node.has("rate") ? queueRate(node.object("rate")) : null);
     }

@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param backoff           how long a failed job waits for its next attempt
  * @param visibilityTimeout how long a worker may report nothing before the attempt fails; 1 s or more
  * @param keepCompleted     how long a completed job and its ID are kept; may be zero
- * @param maxDeadLetters    how many dead letters are kept; the oldest are deleted first
+ * @param maxDeadLetters    how many dead letters are kept; the oldest are deleted first. 1 to 10,000,000, which keeps all
  * @param paused            whether workers start no jobs
  * @param rate              how many jobs may begin, across all workers; null for no limit
  */
@@ -28,32 +28,19 @@ public record QueueEntry(
         Backoff backoff,
         Duration visibilityTimeout,
         Duration keepCompleted,
-
-        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DefaultDeadLetters.class)
         int maxDeadLetters,
-
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_NULL) Rate rate) {
 
-    /** The default of {@code maxDeadLetters}. */
-    public static final int DEFAULT_MAX_DEAD_LETTERS = 10_000;
+    /**
+     * The default and highest value of {@code maxDeadLetters}, with which no dead letter is deleted. Documents always
+     * state it, because version 1.4.0 reads an absent field as 10,000 and rejects a higher number.
+     */
+    public static final int DEFAULT_MAX_DEAD_LETTERS = 10_000_000;
 
     /** Gains a parameter with each new setting. */
     @ApiStatus.Internal
     public QueueEntry {}
-
-    /** Jackson omits a value that this filter equals, so existing documents keep their revision. */
-    static final class DefaultDeadLetters {
-        @Override
-        public boolean equals(Object value) {
-            return value instanceof Integer number && number == DEFAULT_MAX_DEAD_LETTERS;
-        }
-
-        @Override
-        public int hashCode() {
-            return DEFAULT_MAX_DEAD_LETTERS;
-        }
-    }
 
     /**
      * Exponential back-off: the nth failure waits for half to all of {@code initial * factor^(n-1)}, at random.

@@ -153,7 +153,7 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                         bytes(keys.events()),
                         event,
                         bytes(keys.base()),
-                        bytes(maxDead)),
+                        bytes(maxDead == QueueEntry.DEFAULT_MAX_DEAD_LETTERS ? Long.MAX_VALUE : maxDead)),
                 Repeat.PATIENT);
         reply.subList(1, reply.size()).forEach(oldest -> surplus.accept(text(oldest)));
         return isOne(reply.get(0));

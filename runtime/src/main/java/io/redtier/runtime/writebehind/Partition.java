@@ -28,7 +28,9 @@ record Partition(RedisConnection redis, String base) {
     /** Bytes per round trip, unless a single change is larger, so that it fits into a command timeout. */
     static final int LONGEST_READ = 1 << 20;
 
-    private static final int MOST_DEAD = 10_000 / COUNT;
+    /** Each dead letter above this number counts as a pending change. */
+    private static final int UNCOUNTED_DEAD = 10_000 / COUNT;
+
     private static final String FIRST = "";
     /** A change takes two arguments, and ElastiCache Serverless accepts 3,999 in one command. */
     private static final int MOST_DONE_ARGUMENTS = 2 * 1_900;
@@ -48,7 +50,8 @@ record Partition(RedisConnection redis, String base) {
     enum Append {
         FULL,
         NOTED,
-        NONE_TO_REPLACE
+        NONE_TO_REPLACE,
+        TOO_MANY_DEAD
     }
 
     /** A stored change; {@code id} grows with each change of the partition. */
@@ -114,8 +117,14 @@ record Partition(RedisConnection redis, String base) {
     private Append append(String key, byte[] value, long most, boolean onlyInstead) {
         Object reply = redis.eval(
                 APPEND,
-                List.of(changes(), pending(), base + ":appended"),
-                List.of(name(key), value, bytes(most), bytes(UUID.randomUUID().toString()), bytes(onlyInstead ? 1 : 0)),
+                List.of(changes(), pending(), base + ":appended", dead()),
+                List.of(
+                        name(key),
+                        value,
+                        bytes(most),
+                        bytes(UUID.randomUUID().toString()),
+                        bytes(onlyInstead ? 1 : 0),
+                        bytes(UNCOUNTED_DEAD)),
                 Repeat.PATIENT);
         return Append.values()[Math.toIntExact((Long) reply)];
     }
@@ -200,8 +209,8 @@ record Partition(RedisConnection redis, String base) {
 
     /** Counts a failure of one key; returns whether its change became a dead letter. */
     boolean fail(String flusher, Ended change, String error, int mostFailures) {
-        List<byte[]> arguments = new ArrayList<>(
-                List.of(bytes(flusher), name(change.key()), bytes(error), bytes(mostFailures), bytes(MOST_DEAD)));
+        List<byte[]> arguments =
+                new ArrayList<>(List.of(bytes(flusher), name(change.key()), bytes(error), bytes(mostFailures)));
         change.ids().forEach(id -> arguments.add(bytes(id)));
         return isOne(redis.eval(
                 FAIL,

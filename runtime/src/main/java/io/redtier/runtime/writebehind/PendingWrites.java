@@ -217,9 +217,13 @@ public final class PendingWrites<T> {
 
     /** Records a change after all checks. */
     void append(Site site, String key, T value) {
-        if (site.partitionOf(key(key)).append(key, written(site, key, value), site.mostPerPartition())
-                == Partition.Append.FULL) {
+        Partition.Append result =
+                site.partitionOf(key(key)).append(key, written(site, key, value), site.mostPerPartition());
+        if (result == Partition.Append.FULL) {
             throw new WriteBehindFullException(cache, site.settings().maxPending());
+        }
+        if (result == Partition.Append.TOO_MANY_DEAD) {
+            throw WriteBehindFullException.ofDeadLetters(cache, site.settings().maxPending());
         }
     }
 

@@ -18,22 +18,26 @@ class QueueEntryTest {
                 StandardCharsets.UTF_8);
     }
 
-    @Test
-    void defaultsKeepTheFormatOfVersion1() {
-        QueueEntry queue = Documents.queue(1, Duration.ofSeconds(30));
-
-        assertThat(json(queue)).contains("\"keepCompleted\":\"1h\"}");
+    private static String rewrittenWith(String fields) {
+        String json = json(Documents.queue(1, Duration.ofSeconds(30)))
+                .replaceFirst(",\"maxDeadLetters\":\\d+", "")
+                .replace("\"keepCompleted\"", fields + "\"keepCompleted\"");
+        return json(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8))
+                .queues()
+                .get("mails"));
     }
 
     @Test
-    void otherValuesAreWritten() {
-        String json = json(Documents.queue(1, Duration.ofSeconds(30)))
-                .replace("\"keepCompleted\"", "\"maxDeadLetters\":5,\"paused\":true,\"keepCompleted\"");
-        QueueEntry queue = PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8))
-                .queues()
-                .get("mails");
+    void anAbsentMaxDeadLettersIsWrittenAsTheHighestValueOfVersion140() {
+        assertThat(rewrittenWith("")).contains("\"keepCompleted\":\"1h\",\"maxDeadLetters\":10000000}");
+    }
 
-        assertThat(json(queue)).contains("\"maxDeadLetters\":5,\"paused\":true");
+    @ParameterizedTest
+    @CsvSource({"5", "10000"})
+    void otherValuesAreWritten(int maxDeadLetters) {
+        String fields = "\"maxDeadLetters\":" + maxDeadLetters + ",\"paused\":true";
+
+        assertThat(rewrittenWith(fields + ",")).contains(fields);
     }
 
     private static QueueEntry withRate(int limit, String window) {
