@@ -12,9 +12,8 @@ spec:
     # Without Redis nobody is logged in, so nobody is taken for somebody else.
     sessions:
       ttl: 24h
-      ttlJitterPercent: 0
+      onlyCopy: true
       stampedeProtection: {mode: None}
-      onRedisFailure: {mode: Fail}
     # Which names have an account: these are for who is logged in to it. Asked for by nearly every request, so each instance knows
     # them itself, and hears at once of a new account.
     account-names:

@@ -65,6 +65,7 @@ public record CacheExplanation(
         append(text, ", being loaded for up to ", loading);
         text.append(unavailable == null ? "" : " (" + unavailable + ")");
         text.append(policy.suspended() ? "; suspended, so every read loads it" : "");
+        text.append(policy.onlyCopy() ? "; Redis holds the only copy" : "");
         return text.append("; policy ")
                 .append(policy.policy())
                 .append(", ")

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
@@ -194,9 +195,13 @@ class PendingInvalidationsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anOverflowPurgesOnlyIfThePolicyOptsIn(boolean purge) {
-        start(PLAIN + ", \"onRedisFailure\": {\"purgeOnOverflow\": " + purge + "}");
+    @CsvSource(delimiter = '|', textBlock = """
+            "onRedisFailure": {}                                                   | true
+            "onRedisFailure": {"purgeOnOverflow": false}                           | false
+            "onRedisFailure": {"purgeOnOverflow": false}, "http": {"paths": ["/"]} | true
+            """)
+    void anOverflowPurgesUnlessThePolicyOptsOut(String settings, boolean purge) {
+        start(PLAIN + ", " + settings);
         rejectWrites();
 
         cache.invalidateAll(
@@ -206,6 +211,39 @@ class PendingInvalidationsIT {
         assertThat(dropped()).isEqualTo(purge ? 0 : 8_000 - pending());
         recover();
         assertThat(read(redtier)).isEqualTo(purge ? "new" : "old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFloodInAnotherCacheNeitherPurgesACacheNorDropsItsInvalidations(boolean purge) {
+        redtier = Instances.patient()
+                .declaredPolicies(Map.of(
+                        "redtier.redis.address",
+                        REDIS.server().address(),
+                        "redtier.caches.products.ttl",
+                        "1h",
+                        "redtier.caches.flooded.ttl",
+                        "1h",
+                        "redtier.caches.flooded.on-redis-failure.purge-on-overflow",
+                        Boolean.toString(purge)))
+                .meterRegistry(meters)
+                .build();
+        cache = products(redtier);
+        String changed = "y".repeat(500);
+        patiently().until(() -> cache.putAll(Map.of("1", "old", changed, "old")));
+        rejectWrites();
+
+        redtier.cache("flooded", String.class)
+                .invalidateAll(IntStream.range(0, 8_000)
+                        .mapToObj(i -> "x".repeat(490) + i)
+                        .toList());
+        cache.invalidate(changed);
+
+        acceptWrites();
+        patiently().until(() -> meters.get("redtier.cache.invalidations.pending").gauges().stream()
+                .allMatch(gauge -> gauge.value() == 0));
+        assertThat(cache.get(changed, key -> "new").value()).isEqualTo("new");
+        assertThat(read(redtier)).isEqualTo("old");
     }
 
     @Test

@@ -8,7 +8,7 @@ final class AccountPolicies {
             "\"cluster\": \"shop/shop\", \"policy\": \"shop/mail\", \"keyPrefix\": \"mail:\"";
 
     static final String CACHES = """
-            "sessions": {%s, "ttl": "24h", "stampedeProtection": {"mode": "None"}, "onRedisFailure": {"mode": "Fail"}},
+            "sessions": {%s, "ttl": "24h", "stampedeProtection": {"mode": "None"}, "onlyCopy": true},
             "account-names": {%s, "ttl": "24h", "negativeTtl": "30s", "stampedeProtection": {"mode": "None"},
               "nearCache": {"enabled": true, "maxEntries": 10000, "ttl": "10s"}}""".formatted(ACCOUNTS, ACCOUNTS);
     static final String LOCKS = """

@@ -24,7 +24,7 @@ public class CacheFailure {
 
     @JsonPropertyDescription(
             "Bypass: values are loaded from the source and not cached. ServeStale: values still in the near cache are"
-                    + " served, and other reads behave as in Bypass. Fail: the call fails. Default: Bypass.")
+                    + " served, and other reads behave as in Bypass. Fail: the call fails. With onlyCopy, Bypass is treated as Fail. Default: Bypass.")
     @Default("Bypass")
     private CacheFailureMode mode;
 
@@ -37,8 +37,8 @@ public class CacheFailure {
     private String staleFor;
 
     @JsonPropertyDescription(
-            "Whether the cache is purged after an outage in which more invalidations failed than an instance can remember."
+            "Whether the cache is purged after an outage in which more of its invalidations failed than an instance can remember."
                     + " Otherwise, further invalidations are dropped. Caches with http are always purged."
-                    + " Default: false.")
+                    + " Default: true, or false with onlyCopy, mode Fail or strategy WriteBehind.")
     private Boolean purgeOnOverflow;
 }

@@ -55,7 +55,7 @@ public class CachePolicySpec {
     @JsonPropertyDescription(
             "Set to true to disable the caches of this policy without restarting any pod. Every read then goes to the"
                     + " loader, or to the app behind a sidecar. The caches start empty when suspend is set to false again. "
-                    + "Locks, queues and write-behind flushes keep running. Default: false.")
+                    + "Locks, queues, write-behind flushes and caches with onlyCopy keep running. Default: false.")
     private Boolean suspend;
 
     @JsonPropertyDescription(

@@ -82,6 +82,22 @@ import lombok.Data;
         message =
                 "staleIfError requires strategy CacheAside or WriteThrough, and stampedeProtection.mode Lock or None; change them, or remove staleIfError",
         fieldPath = ".staleIfError")
+@ValidationRule(
+        value = "!has(self.onlyCopy) || !self.onlyCopy || (self.onRedisFailure.mode != 'ServeStale'"
+                + " && (!has(self.onRedisFailure.purgeOnOverflow) || !self.onRedisFailure.purgeOnOverflow))",
+        message =
+                "onlyCopy conflicts with mode ServeStale and with purgeOnOverflow; remove onRedisFailure, or remove onlyCopy",
+        fieldPath = ".onRedisFailure")
+@ValidationRule(
+        value = "!has(self.onlyCopy) || !self.onlyCopy || self.ttlJitterPercent in [0, 10]",
+        message = "onlyCopy keeps each value for its whole ttl; remove ttlJitterPercent, or remove onlyCopy",
+        fieldPath = ".ttlJitterPercent")
+@ValidationRule(
+        value = "!has(self.onlyCopy) || !self.onlyCopy || (!has(self.http) && !has(self.staleIfError)"
+                + " && self.strategy != 'RefreshAhead' && self.stampedeProtection.mode != 'Probabilistic')",
+        message =
+                "http, staleIfError, strategy RefreshAhead and stampedeProtection.mode Probabilistic reload values from an origin; remove them, or remove onlyCopy",
+        fieldPath = ".onlyCopy")
 @Data
 public class CacheSpec {
 
@@ -106,11 +122,17 @@ public class CacheSpec {
 
     @JsonPropertyDescription(
             "Maximum percentage by which ttl is randomly shortened, so that values stored together do not expire "
-                    + "together. Default: 10.")
+                    + "together. With onlyCopy, 10 is treated as 0. Default: 10.")
     @Min(0)
     @Max(50)
     @Default("10")
     private Integer ttlJitterPercent;
+
+    @JsonPropertyDescription(
+            "Set to true if the values cannot be loaded again, as with sessions. The operator then never evicts them, they"
+                    + " get their whole ttl, and calls fail while Redis is unreachable. Requires a Redis with the"
+                    + " eviction policy noeviction. Default: false.")
+    private Boolean onlyCopy;
 
     @JsonPropertyDescription(
             "How long the absence of a value is cached (negative caching). Default: absent values are not cached.")

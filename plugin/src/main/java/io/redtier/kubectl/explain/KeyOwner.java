@@ -87,7 +87,9 @@ public record KeyOwner(String what, String subject, String policy, String redisC
             }
             return within(KeySchema.cacheKey(prefix, name, ""))
                     .flatMap(rest -> owner(
-                            rest.end().equals(":lease") ? "loader lease of cache " + name : "value of cache " + name,
+                            rest.end().equals(":lease")
+                                    ? "loader lease of cache " + name
+                                    : "value of cache " + name + (cache.onlyCopy() ? " (only copy)" : ""),
                             rest.subject(),
                             cache.policy(),
                             cache.cluster()));

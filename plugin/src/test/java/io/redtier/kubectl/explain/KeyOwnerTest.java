@@ -14,6 +14,18 @@ class KeyOwnerTest {
     private final PolicyDocument document = PublishedDocument.read();
 
     @Test
+    void aValueWithoutAnOriginIsMarked() {
+        var sessions =
+                document.caches().get("products").toBuilder().onlyCopy(true).build();
+        PolicyDocument withSessions = PolicyDocument.of(
+                document.workload(), document.clusters(), Map.of("sessions", sessions), Map.of(), Map.of());
+
+        assertThat(KeyOwner.of("catalog:sessions:{ann}", List.of(withSessions)))
+                .extracting(KeyOwner::what)
+                .containsExactly("value of cache sessions (only copy)");
+    }
+
+    @Test
     void keysOfPoliciesHaveAnOwnerAndASubject() {
         assertThat(owner("catalog:products:{42}"))
                 .isEqualTo(new KeyOwner(

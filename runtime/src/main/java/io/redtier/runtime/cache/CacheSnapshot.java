@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * @param clock       for the expiry of values
  * @param renewals    scheduler that extends the leases of writers
  * @param batchSizer  splits bulk operations
- * @param settledAt   ms since 1970; 0 if nothing moved. Until then every stored value expires: the cache moved to
+ * @param settledAt   ms since 1970; 0 if no TTL is shortened. Until then every stored value expires: the cache moved to
  *                    another key prefix or cluster, and processes that do not know it yet invalidate in the old place
  */
 record CacheSnapshot<T>(

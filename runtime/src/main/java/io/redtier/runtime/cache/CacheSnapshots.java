@@ -125,6 +125,8 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                         && previous.policy().onRedisFailure().equals(policy.onRedisFailure())
                 ? previous.near()
                 : newNear(policy, generations, tagLog);
+        // A short TTL would lose the only copy. A write-behind cache can load its values again.
+        boolean keepsTtl = policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail;
         latest = new CacheSnapshot<>(
                 active,
                 name,
@@ -142,7 +144,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 time.clock(),
                 workers.renewals(),
                 portions,
-                settledAt);
+                keepsTtl ? 0 : settledAt);
         return latest;
     }
 

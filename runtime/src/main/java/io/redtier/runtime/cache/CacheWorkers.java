@@ -71,7 +71,8 @@ public final class CacheWorkers implements AutoCloseable {
         policies.reports().notCached(notCached::recent);
         this.timer = time.scheduler("redtier-cache-hold", ScheduledCalls.THREADS);
         this.renewals = new ScheduledCalls(time, timer);
-        this.pending = new PendingInvalidations(registry, new InvalidationSender(policies, this));
+        InvalidationSender sender = new InvalidationSender(policies, this);
+        this.pending = new PendingInvalidations(registry, sender::mayPurge, sender);
         this.tagLogs = new TagLogs(policies, timer, pending);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 THREADS,

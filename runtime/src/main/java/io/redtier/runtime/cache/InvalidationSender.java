@@ -55,6 +55,14 @@ record InvalidationSender(PolicyStore policies, CacheWorkers workers) implements
         return confirmed;
     }
 
+    /** Returns whether a purge may replace the pending invalidations of a cache. Without a policy, nothing is sent. */
+    boolean mayPurge(String cache) {
+        CacheEntry policy = policies.current().document().caches().get(cache);
+        return policy == null
+                || policy.http() != null
+                || policy.onRedisFailure().purgeOnOverflow();
+    }
+
     private ScriptBatch.Call renewalCall(String cache, Target.Version version) {
         Renewal renewal = workers.pending().of(cache).renewal(version);
         return renewal == null ? null : renewal.call().get();

@@ -34,23 +34,26 @@ final class CacheDecoder {
 
     private CacheDecoder() {}
 
-    static CacheEntry cache(DocumentNode node, String cluster, String keyPrefix) {
+    /** @param generated whether the document has a revision; its writer may have omitted {@code purgeOnOverflow: false} */
+    static CacheEntry cache(DocumentNode node, String cluster, String keyPrefix, boolean generated) {
         Strategy strategy = node.constant("strategy", Strategy.class, Strategy.CacheAside);
         Duration ttl = node.duration("ttl", null, MILLISECOND);
         Storage storage = storage(node.object("storage"));
         NearCache nearCache = node.has("nearCache") ? nearCache(node.object("nearCache")) : null;
         StampedeProtection protection = stampedeProtection(node.object("stampedeProtection"));
+        OnRedisFailure onRedisFailure = onRedisFailure(node, strategy, nearCache, generated);
+        int jitter = (int) node.integer("ttlJitterPercent", 0L, 0, 100);
         return CacheEntry.builder(cluster, keyPrefix, ttl)
                 .policy(node.optionalText("policy", ""))
                 .strategy(strategy)
-                .ttlJitterPercent((int) node.integer("ttlJitterPercent", 0L, 0, 100))
+                .ttlJitterPercent(jitter)
                 .negativeTtl(node.has("negativeTtl") ? node.duration("negativeTtl", null, MILLISECOND) : null)
                 .refreshAhead(refreshAhead(node, strategy, ttl))
                 .stampedeProtection(protection)
                 .storage(storage)
                 .nearCache(nearCache)
                 .readFrom(readFrom(node, nearCache))
-                .onRedisFailure(onRedisFailure(node.object("onRedisFailure"), nearCache))
+                .onRedisFailure(onRedisFailure)
                 .invalidation(invalidation(node, strategy))
                 .warmUp(node.has("warmUp") ? warmUp(node.object("warmUp")) : null)
                 .writeBehind(writeBehind(node, strategy))
@@ -63,6 +66,7 @@ final class CacheDecoder {
                                 : null)
                 .loadLimit(node.has("loadLimit") ? loadLimit(node.object("loadLimit")) : null)
                 .staleIfError(node.has("staleIfError") ? staleIfError(node, strategy, ttl, protection) : null)
+                .onlyCopy(OnlyCopyDecoder.onlyCopy(node, strategy, protection, onRedisFailure, jitter))
                 .build();
     }
 
@@ -172,9 +176,11 @@ final class CacheDecoder {
                 (int) behind.integer("maxAttempts", 5L, 1, MAX_ATTEMPTS));
     }
 
-    private static OnRedisFailure onRedisFailure(DocumentNode node, NearCache nearCache) {
+    private static OnRedisFailure onRedisFailure(
+            DocumentNode cache, Strategy strategy, NearCache nearCache, boolean generated) {
+        DocumentNode node = cache.object("onRedisFailure");
         OnRedisFailure.Mode mode = node.constant("mode", OnRedisFailure.Mode.class, OnRedisFailure.Mode.Bypass);
-        boolean purge = node.bool("purgeOnOverflow", false);
+        boolean purge = node.bool("purgeOnOverflow", !generated && !CacheEntry.holdsOnlyCopy(mode, strategy));
         if (purge && mode == OnRedisFailure.Mode.Fail) {
             node.error("purgeOnOverflow", "has no effect with mode Fail; remove it or change the mode");
         }

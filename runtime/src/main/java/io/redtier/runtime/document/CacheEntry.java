@@ -32,6 +32,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param overBudget         present while the namespace exceeds its memory budget, so that no new values are stored
  * @param loadLimit          bounds the concurrent loads of each instance; null for no bound
  * @param staleIfError       serves the last good value while the origin fails; null if values are fresh until their ttl
+ * @param onlyCopy           whether the values have no origin, as with sessions; implies the mode Fail and no jitter
  */
 public record CacheEntry(
         String cluster,
@@ -56,7 +57,8 @@ public record CacheEntry(
         @JsonInclude(JsonInclude.Include.NON_NULL) Tags tags,
         @JsonInclude(JsonInclude.Include.NON_NULL) OverBudget overBudget,
         @JsonInclude(JsonInclude.Include.NON_NULL) LoadLimit loadLimit,
-        @JsonInclude(JsonInclude.Include.NON_NULL) StaleIfError staleIfError) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) StaleIfError staleIfError,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean onlyCopy) {
 
     /** Gains a parameter with each new setting. Applications use {@link #builder}. */
     @ApiStatus.Internal
@@ -124,7 +126,11 @@ public record CacheEntry(
 
     /** Returns whether Redis may hold the only copy of the values, so that neither the reserve nor eviction applies. */
     public boolean holdsOnlyCopy() {
-        return onRedisFailure.mode() == OnRedisFailure.Mode.Fail || strategy == Strategy.WriteBehind;
+        return holdsOnlyCopy(onRedisFailure.mode(), strategy);
+    }
+
+    static boolean holdsOnlyCopy(OnRedisFailure.Mode mode, Strategy strategy) {
+        return mode == OnRedisFailure.Mode.Fail || strategy == Strategy.WriteBehind;
     }
 
     /**
@@ -231,7 +237,7 @@ public record CacheEntry(
     public record OnRedisFailure(
             Mode mode,
             @JsonInclude(JsonInclude.Include.NON_NULL) Duration staleFor,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean purgeOnOverflow) {
+            boolean purgeOnOverflow) {
         /** Creates the settings of a cache that is not purged on overflow. */
         public OnRedisFailure(Mode mode, Duration staleFor) {
             this(mode, staleFor, false);

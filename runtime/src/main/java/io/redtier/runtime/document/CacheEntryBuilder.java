@@ -25,7 +25,7 @@ public final class CacheEntryBuilder {
     private Storage storage = new Storage(Storage.Format.Json, 1 << 20, null);
     private CacheEntry.NearCache nearCache;
     private CacheEntry.ReadFrom readFrom = CacheEntry.ReadFrom.Primary;
-    private OnRedisFailure onRedisFailure = new OnRedisFailure(OnRedisFailure.Mode.Bypass, null);
+    private OnRedisFailure onRedisFailure;
     private Invalidation invalidation;
     private CacheEntry.WarmUp warmUp;
     private CacheEntry.WriteBehind writeBehind;
@@ -35,6 +35,7 @@ public final class CacheEntryBuilder {
     private OverBudget overBudget;
     private LoadLimit loadLimit;
     private StaleIfError staleIfError;
+    private boolean onlyCopy;
 
     CacheEntryBuilder() {}
 
@@ -61,6 +62,7 @@ public final class CacheEntryBuilder {
         overBudget = entry.overBudget();
         loadLimit = entry.loadLimit();
         staleIfError = entry.staleIfError();
+        onlyCopy = entry.onlyCopy();
     }
 
     public CacheEntryBuilder cluster(String value) {
@@ -173,6 +175,20 @@ public final class CacheEntryBuilder {
         return this;
     }
 
+    /** Declares that the values have no origin. This removes the jitter, and replaces the mode Bypass with Fail. */
+    public CacheEntryBuilder onlyCopy(boolean value) {
+        onlyCopy = value;
+        return this;
+    }
+
+    private OnRedisFailure effectiveOnRedisFailure() {
+        OnRedisFailure.Mode bypass = OnRedisFailure.Mode.Bypass;
+        OnRedisFailure chosen = onRedisFailure != null
+                ? onRedisFailure
+                : new OnRedisFailure(bypass, null, !CacheEntry.holdsOnlyCopy(bypass, strategy));
+        return onlyCopy && chosen.mode() == bypass ? new OnRedisFailure(OnRedisFailure.Mode.Fail, null) : chosen;
+    }
+
     public CacheEntry build() {
         Invalidation usual = strategy == Strategy.WriteThrough ? Invalidation.Update : Invalidation.Delete;
         return new CacheEntry(
@@ -181,14 +197,14 @@ public final class CacheEntryBuilder {
                 keyPrefix,
                 strategy,
                 ttl,
-                ttlJitterPercent,
+                onlyCopy ? 0 : ttlJitterPercent,
                 negativeTtl,
                 refreshAhead,
                 stampedeProtection,
                 storage,
                 nearCache,
                 readFrom,
-                onRedisFailure,
+                effectiveOnRedisFailure(),
                 invalidation == null ? usual : invalidation,
                 warmUp,
                 writeBehind,
@@ -197,6 +213,7 @@ public final class CacheEntryBuilder {
                 tags,
                 overBudget,
                 loadLimit,
-                staleIfError);
+                staleIfError,
+                onlyCopy);
     }
 }

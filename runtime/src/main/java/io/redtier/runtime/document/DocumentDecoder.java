@@ -77,7 +77,8 @@ final class DocumentDecoder {
                         "caches",
                         NAME,
                         NAME_RULE,
-                        (name, node) -> CacheDecoder.cache(node, clusterOf(node), keyPrefix(node))),
+                        (name, node) ->
+                                CacheDecoder.cache(node, clusterOf(node), keyPrefix(node), !revision.isEmpty())),
                 root.entries("locks", NAME, NAME_RULE, (name, node) -> lock(node)),
                 root.entries("queues", NAME, NAME_RULE, (name, node) -> queue(node)),
                 limits(root, gateway == null ? NAME : QUALIFIED_NAME),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,8 @@ public final class PendingInvalidations implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Sender sender;
-    private final Semaphore freeBytes = new Semaphore(MAX_BYTES);
+    private final Predicate<String> mayPurge;
+    private final PendingBudget budget = new PendingBudget(MAX_BYTES);
     private final Map<String, PendingSet> sets = new ConcurrentHashMap<>();
     private final MissedChanges missed = new MissedChanges();
     private volatile boolean closed;
@@ -47,8 +48,10 @@ public final class PendingInvalidations implements AutoCloseable {
         List<Target> send(String cache, List<Target> targets);
     }
 
-    public PendingInvalidations(MeterRegistry registry, Sender sender) {
+    /** @param mayPurge tells whether the current policy of a cache allows a purge on overflow */
+    public PendingInvalidations(MeterRegistry registry, Predicate<String> mayPurge, Sender sender) {
         this.registry = registry;
+        this.mayPurge = mayPurge;
         this.sender = sender;
     }
 
@@ -73,7 +76,9 @@ public final class PendingInvalidations implements AutoCloseable {
                 .description("Failed invalidations that will not be repeated")
                 .tag("cache", cache)
                 .register(registry);
-        PendingSet created = new PendingSet(cache, freeBytes, dropped, set -> startSender(cache, set));
+        PendingSet created =
+                new PendingSet(cache, budget, () -> mayPurge.test(cache), dropped, set -> startSender(cache, set));
+        budget.join(created);
         Gauge.builder("redtier.cache.invalidations.pending", created, PendingSet::size)
                 .description("Failed invalidations that are repeated until Redis confirms them")
                 .tag("cache", cache)

@@ -7,10 +7,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -20,15 +21,15 @@ import org.slf4j.LoggerFactory;
 public final class PendingSet {
     private static final Logger LOG = LoggerFactory.getLogger(PendingSet.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
-    private static final int ENTRY_BYTES = 160;
-    private static final int RENEWAL_BYTES = 200;
 
     private final String cache;
-    private final Semaphore freeBytes;
+    private final PendingBudget budget;
+    private final BooleanSupplier mayPurge;
     private final Counter droppedMeter;
     private final Consumer<PendingSet> startSender;
     private final RunningPuts puts = new RunningPuts();
     private final AtomicLong dropped = new AtomicLong();
+    private final AtomicLong heldBytes = new AtomicLong();
     /** Changed under the lock, like all mutable state. */
     private final Map<Target, Entry> entries = new ConcurrentHashMap<>();
 
@@ -42,18 +43,26 @@ public final class PendingSet {
         volatile Renewal renewal;
         /** Only a call that began after the last failure completes the entry. */
         long failedAt;
+        /** How many invalidations a purge stands for after an overflow; 0 if a caller has requested it. */
+        long replaced;
 
         int runningPuts;
         CompletableFuture<Void> repetition = DONE;
     }
 
     /**
-     * @param freeBytes   shared by all caches
+     * @param mayPurge    tells whether the current policy allows a purge on overflow
      * @param startSender is called once for each period that {@link #deactivateIfEmpty} ends
      */
-    PendingSet(String cache, Semaphore freeBytes, Counter droppedMeter, Consumer<PendingSet> startSender) {
+    PendingSet(
+            String cache,
+            PendingBudget budget,
+            BooleanSupplier mayPurge,
+            Counter droppedMeter,
+            Consumer<PendingSet> startSender) {
         this.cache = cache;
-        this.freeBytes = freeBytes;
+        this.budget = budget;
+        this.mayPurge = mayPurge;
         this.droppedMeter = droppedMeter;
         this.startSender = startSender;
     }
@@ -93,30 +102,74 @@ public final class PendingSet {
      *
      * @param renewal null unless the target is a version
      */
-    public synchronized void add(CacheEntry policy, List<Target> targets, Renewal renewal) {
+    public void add(CacheEntry policy, List<Target> targets, Renewal renewal) {
         if (policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail) {
             return;
         }
-        for (Target target : targets) {
-            if (entries.containsKey(target) || freeBytes.tryAcquire(bytes(target))) {
-                remember(target).renewal = renewal;
-            } else if (policy.http() != null
-                    || policy.onRedisFailure().purgeOnOverflow()
-                    || entries.containsKey(Target.ALL)) {
-                warnOfOverflow("will be purged when Redis is available");
-                remember(Target.ALL);
-                entries.keySet().stream()
-                        .filter(other -> !other.equals(Target.ALL))
-                        .forEach(this::remove);
-                break;
+        synchronized (budget) {
+            synchronized (this) {
+                addAll(targets, renewal);
+                if (!active && !entries.isEmpty()) {
+                    startSender.accept(this);
+                    active = true;
+                }
+            }
+        }
+    }
+
+    private void addAll(List<Target> targets, Renewal renewal) {
+        for (int i = 0; i < targets.size(); i++) {
+            Target target = targets.get(i);
+            if (entries.containsKey(target) || makeRoom(PendingBudget.bytes(target))) {
+                Entry entry = remember(target);
+                entry.renewal = renewal;
+                entry.replaced = 0;
+            } else if (isPurgeable()) {
+                replaceWithPurge(targets.size() - i);
+                return;
             } else {
                 warnOfOverflow("drops further ones; purge the cache when Redis is available");
                 countDropped(1);
             }
         }
-        if (!active && !entries.isEmpty()) {
-            startSender.accept(this);
-            active = true;
+    }
+
+    /** Takes memory from the budget, if necessary by purging caches that hold more than this one. */
+    private boolean makeRoom(int bytes) {
+        while (!budget.tryAcquire(heldBytes(), bytes)) {
+            Optional<PendingSet> larger = budget.largestPurgeableAbove(heldBytes() + bytes);
+            if (larger.isEmpty()) {
+                return false;
+            }
+            larger.get().replaceWithPurge(0);
+        }
+        heldBytes.addAndGet(bytes);
+        return true;
+    }
+
+    long heldBytes() {
+        return heldBytes.get();
+    }
+
+    synchronized boolean isPurgeable() {
+        return isPurgeRequested() || mayPurge.getAsBoolean();
+    }
+
+    private boolean isPurgeRequested() {
+        Entry purge = entries.get(Target.ALL);
+        return purge != null && purge.replaced == 0;
+    }
+
+    /** @param further the number of invalidations that the purge covers in addition to the entries */
+    private synchronized void replaceWithPurge(int further) {
+        List<Target> others = entries.keySet().stream()
+                .filter(other -> !other.equals(Target.ALL))
+                .toList();
+        if (others.size() + further > 0) {
+            warnOfOverflow("will be purged when Redis is available");
+            long replaced = isPurgeRequested() ? 0 : others.size() + further;
+            remember(Target.ALL).replaced += replaced;
+            others.forEach(this::remove);
         }
     }
 
@@ -128,17 +181,8 @@ public final class PendingSet {
 
     private void remove(Target target) {
         entries.remove(target);
-        freeBytes.release(bytes(target));
-    }
-
-    private static int bytes(Target target) {
-        if (target instanceof Target.Key key) {
-            return ENTRY_BYTES + 2 * key.key().length();
-        }
-        if (target instanceof Target.Version version) {
-            return ENTRY_BYTES + RENEWAL_BYTES + 2 * version.key().length();
-        }
-        return target instanceof Target.Tag ? ENTRY_BYTES : 0;
+        heldBytes.addAndGet(-PendingBudget.bytes(target));
+        budget.release(PendingBudget.bytes(target));
     }
 
     private void warnOfOverflow(String consequence) {
@@ -148,7 +192,7 @@ public final class PendingSet {
         }
     }
 
-    private void countDropped(int count) {
+    private void countDropped(long count) {
         dropped.addAndGet(count);
         droppedMeter.increment(count);
     }
@@ -251,7 +295,17 @@ public final class PendingSet {
         }
     }
 
+    /** Returns what to repeat. Gives up the purge of an overflow if a newer policy forbids it. */
     synchronized List<Target> targets() {
+        Entry purge = entries.get(Target.ALL);
+        if (purge != null && !isPurgeable()) {
+            LOG.warn(
+                    "cache \"{}\" drops {} invalidations, because its new policy forbids a purge",
+                    cache,
+                    purge.replaced);
+            countDropped(purge.replaced);
+            remove(Target.ALL);
+        }
         return new ArrayList<>(entries.keySet());
     }
 

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.document.HttpCaching;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,9 +16,12 @@ class PendingSetTest {
     private static final List<Target> KEY = Target.keys(List.of("1"));
     private static final int ROOM_FOR_ONE_KEY = 200;
 
-    private final Semaphore freeBytes = new Semaphore(ROOM_FOR_ONE_KEY);
-    private final PendingSet set =
-            new PendingSet("products", freeBytes, new SimpleMeterRegistry().counter("dropped"), started -> {});
+    private final PendingSet set = new PendingSet(
+            "products",
+            new PendingBudget(ROOM_FOR_ONE_KEY),
+            () -> true,
+            new SimpleMeterRegistry().counter("dropped"),
+            started -> {});
 
     @BeforeEach
     void failOnce() {
@@ -50,17 +51,5 @@ class PendingSetTest {
 
         put.end(false);
         assertThat(set.beginRepetition(KEY).targets()).isEqualTo(KEY);
-    }
-
-    @Test
-    void anOverflowPurgesAResponseCacheAndFreesItsMemory() {
-        CacheEntry responses = POLICY.withHttp(new HttpCaching(
-                List.of("GET"), List.of("/**"), List.of(), null, List.of(), List.of(), List.of(), false));
-
-        set.add(responses, Target.keys(List.of("2")), null);
-
-        assertThat(set.targets()).containsExactly(Target.ALL);
-        assertThat(set.dropped()).isZero();
-        assertThat(freeBytes.availablePermits()).isEqualTo(ROOM_FOR_ONE_KEY);
     }
 }

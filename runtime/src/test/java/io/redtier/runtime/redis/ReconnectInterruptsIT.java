@@ -59,13 +59,14 @@ class ReconnectInterruptsIT {
     @Test
     void anInterruptDropsNoPendingInvalidation() {
         AtomicInteger attempts = new AtomicInteger();
-        try (PendingInvalidations pending = new PendingInvalidations(new SimpleMeterRegistry(), (cache, targets) -> {
-            if (attempts.incrementAndGet() == 1) {
-                Thread.currentThread().interrupt();
-                throw new RedisUnavailableException(Documents.CLUSTER, "the pool is closed", null);
-            }
-            return targets;
-        })) {
+        try (PendingInvalidations pending =
+                new PendingInvalidations(new SimpleMeterRegistry(), cache -> false, (cache, targets) -> {
+                    if (attempts.incrementAndGet() == 1) {
+                        Thread.currentThread().interrupt();
+                        throw new RedisUnavailableException(Documents.CLUSTER, "the pool is closed", null);
+                    }
+                    return targets;
+                })) {
             PendingSet set = pending.of("products");
             set.add(Documents.writeBehind(1), Target.keys(List.of("7")), null);
             eventually().until(() -> !set.isActive());

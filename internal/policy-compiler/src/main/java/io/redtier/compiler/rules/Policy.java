@@ -130,6 +130,8 @@ public record Policy(
             CACHE,
             /** A cache whose changes are written later. */
             WRITE_BEHIND,
+            /** Any other cache with {@code onlyCopy}. */
+            ONLY_COPY,
             LOCK,
             QUEUE,
             LIMIT

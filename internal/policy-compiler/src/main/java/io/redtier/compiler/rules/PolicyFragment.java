@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 final class PolicyFragment {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int DEFAULT_JITTER_PERCENT = 10;
 
     private final PolicyId id;
     private final ObjectNode root = JSON.createObjectNode();
@@ -59,6 +60,19 @@ final class PolicyFragment {
         inherit(entry, "onRedisFailure", policySpec.path("defaults").path("onRedisFailure"));
     }
 
+    /** Removes from a cache with {@code onlyCopy} the defaults that the API server has filled in, and that it overrides. */
+    static void removeOverriddenDefaults(ObjectNode entry) {
+        if (!entry.path("onlyCopy").asBoolean()) {
+            return;
+        }
+        if (entry.path("ttlJitterPercent").asInt() == DEFAULT_JITTER_PERCENT) {
+            entry.remove("ttlJitterPercent");
+        }
+        if (entry.at("/onRedisFailure/mode").asText().equals(CacheEntry.OnRedisFailure.Mode.Bypass.name())) {
+            entry.withObjectProperty("onRedisFailure").remove("mode");
+        }
+    }
+
     static boolean isSuspended(JsonNode policySpec) {
         return policySpec.path("suspend").asBoolean(false);
     }
@@ -66,8 +80,12 @@ final class PolicyFragment {
     /**
      * Returns the entry of a cache whose policy is suspended: every read calls the loader, and waits for no other load.
      * The cache stays in the document, because write-behind changes and the app's keys under the prefix depend on it.
+     * A cache with {@code onlyCopy} has no origin to read from, so it stays as it is.
      */
     static CacheEntry suspended(CacheEntry cache) {
+        if (cache.onlyCopy()) {
+            return cache;
+        }
         StampedeProtection protection = cache.stampedeProtection();
         return CacheEntry.builder(cache.cluster(), cache.keyPrefix(), cache.ttl())
                 .policy(cache.policy())

@@ -200,7 +200,10 @@ public final class PolicyReader {
         boolean behind = section == Section.CACHES
                 && CacheEntry.Strategy.WriteBehind.name()
                         .equals(entry.path("strategy").asText());
-        return behind ? Purpose.WRITE_BEHIND : section.purpose;
+        if (behind) {
+            return Purpose.WRITE_BEHIND;
+        }
+        return entry.path("onlyCopy").asBoolean() ? Purpose.ONLY_COPY : section.purpose;
     }
 
     private static ClusterId cluster(PolicyId id, JsonNode spec, JsonNode entry) {
@@ -224,6 +227,7 @@ public final class PolicyReader {
                 document.limit(content, entry.getKey(), spec);
             } else {
                 content.put("keyPrefix", keyPrefix);
+                PolicyFragment.removeOverriddenDefaults(content);
             }
         });
         try {

@@ -87,6 +87,7 @@ final class PolicyValidator {
         ClusterFacts cluster = inputs.clusters().get(use.cluster());
         return switch (use.purpose()) {
             case LOCK -> evicts(use, cluster, "a held lock", "the lock");
+            case ONLY_COPY -> evicts(use, cluster, "the only copy of a value", "the cache");
             case QUEUE ->
                 evicts(use, cluster, "jobs", "the queue").or(() -> forgets(use, cluster, "jobs", "the queue"));
             case WRITE_BEHIND ->

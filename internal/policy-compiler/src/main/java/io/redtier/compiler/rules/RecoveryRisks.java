@@ -25,7 +25,7 @@ final class RecoveryRisks {
             case LOCK -> Optional.of("give the lock to two holders");
             case QUEUE -> Optional.of("lose or repeat jobs");
             case WRITE_BEHIND -> Optional.of("lose changes or write outdated ones");
-            case CACHE ->
+            case CACHE, ONLY_COPY ->
                 Optional.ofNullable(part.caches().get(name(use)))
                         .filter(cache -> cache.holdsOnlyCopy())
                         .map(cache -> "lose values or bring back deleted ones");

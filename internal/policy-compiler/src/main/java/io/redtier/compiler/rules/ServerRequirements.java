@@ -78,7 +78,7 @@ final class ServerRequirements {
         boolean needsDurability = use.purpose() == Purpose.QUEUE || use.purpose() == Purpose.WRITE_BEHIND;
         String subject = use.field() + ": " + use.cluster().described();
         List<String> unknown = new ArrayList<>();
-        if ((needsDurability || use.purpose() == Purpose.LOCK)
+        if ((needsDurability || use.purpose() == Purpose.LOCK || use.purpose() == Purpose.ONLY_COPY)
                 && cluster.server().evictionPolicy() == null) {
             unknown.add(subject + " does not report its eviction policy and may evict this entry's keys; if it never"
                     + " evicts keys, set its spec.declared.evictionPolicy to noeviction, or else use another Redis");
@@ -102,6 +102,10 @@ final class ServerRequirements {
                     case WRITE_BEHIND ->
                         Optional.ofNullable(published.caches().get(name))
                                 .filter(cache -> cache.strategy() == CacheEntry.Strategy.WriteBehind)
+                                .map(CacheEntry::cluster);
+                    case ONLY_COPY ->
+                        Optional.ofNullable(published.caches().get(name))
+                                .filter(CacheEntry::holdsOnlyCopy)
                                 .map(CacheEntry::cluster);
                     case DEFAULT, PREFIX, CACHE, LIMIT -> Optional.empty();
                 };

@@ -38,7 +38,7 @@ public final class SpecConditions {
             warnings.add(Suspended.SPEC_SUSPEND.with(
                     policy.id().kind() == PolicyKind.CACHE
                             ? "spec.suspend is true: wherever Enforced reports the policy in effect, every"
-                                    + " read goes to its loader or the app; locks and queues keep working. Set"
+                                    + " read goes to its loader or the app; locks, queues and onlyCopy caches keep working. Set"
                                     + " suspend: false to resume caching"
                             : "spec.suspend is true: wherever Enforced reports the policy in effect, its"
                                     + " limits allow all requests but keep counting. Set suspend: false to enforce"

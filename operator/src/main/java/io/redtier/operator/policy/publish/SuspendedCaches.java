@@ -97,8 +97,18 @@ public class SuspendedCaches {
         return !concerned
                 || known
                 || !isSettled(after)
-                || emptying.empty(policy.id().namespace(), CachePurge.inForce(policy, targets))
+                || emptying.empty(policy.id().namespace(), suspendable(policy, targets))
                         .isEmpty();
+    }
+
+    /** Returns the caches in effect, except those for which any workload has {@code onlyCopy}. */
+    private static Map<String, CacheEntry> suspendable(Policy policy, Collection<PublishResult> targets) {
+        Map<String, CacheEntry> caches = CachePurge.inForce(policy, targets);
+        CachePurge.byWorkload(policy, targets)
+                .flatMap(some -> some.entrySet().stream())
+                .filter(cache -> cache.getValue().onlyCopy())
+                .forEach(cache -> caches.remove(cache.getKey()));
+        return caches;
     }
 
     private static boolean isSuspended(PolicyStatus status) {

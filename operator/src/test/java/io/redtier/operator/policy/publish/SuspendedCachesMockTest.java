@@ -53,7 +53,7 @@ class SuspendedCachesMockTest {
                         "catalog",
                         "{name: redis}",
                         "caches-off:",
-                        "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}}}");
+                        "caches: {products: {ttl: 1h, nearCache: {maxEntries: 10, ttl: 1h}}, sessions: {ttl: 1h, onlyCopy: true}}");
         PolicyDocument first = world.published(NAMESPACE);
         follow(first);
         try (Redtier one = app("one");
@@ -62,6 +62,8 @@ class SuspendedCachesMockTest {
             List<Cache<Integer>> apps =
                     List.of(one.cache("products", Integer.class), other.cache("products", Integer.class));
             apps.forEach(this::awaitCached);
+            Cache<String> sessions = one.cache("sessions", String.class);
+            assertThat(sessions.put("ann", "before")).isTrue();
 
             suspend(true);
             assertThat(world.condition(NAMESPACE, "catalog", "Suspended", "SpecSuspend"))
@@ -70,6 +72,7 @@ class SuspendedCachesMockTest {
             awaitDocument(true, one, other);
             apps.forEach(this::awaitLoaded);
 
+            assertThat(sessions.put("bob", "meanwhile")).isTrue();
             int last = origin.get();
             suspend(false);
             awaitDocument(false, one, other);
@@ -87,6 +90,10 @@ class SuspendedCachesMockTest {
                                     .getConditions(),
                             "Suspended"))
                     .isEmpty());
+            // A cache that was not used yet reads the record of the last purge first.
+            Cache<String> unused = other.cache("sessions", String.class);
+            assertThat(unused.get("ann", id -> null).value()).isEqualTo("before");
+            assertThat(unused.get("bob", id -> null).value()).isEqualTo("meanwhile");
         }
     }
 

@@ -32,6 +32,7 @@ public interface DeclaredCaches {
 
         /**
          * Maximum percentage by which ttl is randomly shortened, so that values stored together do not expire together.
+         * With onlyCopy, 10 is treated as 0.
          */
         Optional<Integer> ttlJitterPercent();
 
@@ -114,7 +115,8 @@ public interface DeclaredCaches {
 
         /**
          * Bypass: values are loaded from the source and not cached. ServeStale: values still in the near cache are
-         * served, and other reads behave as in Bypass. Fail: the call fails. Default: Bypass.
+         * served, and other reads behave as in Bypass. Fail: the call fails. With onlyCopy, Bypass is treated as Fail.
+         * Default: Bypass.
          */
         @WithName("on-redis-failure.mode")
         Optional<String> onRedisFailureMode();
@@ -127,8 +129,9 @@ public interface DeclaredCaches {
         Optional<String> onRedisFailureStaleFor();
 
         /**
-         * Whether the cache is purged after an outage in which more invalidations failed than an instance can remember.
-         * Otherwise, further invalidations are dropped. Caches with http are always purged. Default: false.
+         * Whether the cache is purged after an outage in which more of its invalidations failed than an instance can
+         * remember. Otherwise, further invalidations are dropped. Caches with http are always purged. Default: true, or
+         * false with onlyCopy, mode Fail or strategy WriteBehind.
          */
         @WithName("on-redis-failure.purge-on-overflow")
         Optional<Boolean> onRedisFailurePurgeOnOverflow();
@@ -215,5 +218,12 @@ public interface DeclaredCaches {
          */
         @WithName("stale-if-error.answers")
         Optional<String> staleIfErrorAnswers();
+
+        /**
+         * Set to true if the values cannot be loaded again, as with sessions. The operator then never evicts them, they
+         * get their whole ttl, and calls fail while Redis is unreachable. Requires a Redis with the eviction policy
+         * noeviction. Default: false.
+         */
+        Optional<Boolean> onlyCopy();
     }
 }
