@@ -101,6 +101,9 @@ public interface EventReasons {
         EventReason FORMER_REDIS_LEFT = warning(
                 "FormerRedisLeft",
                 "Jobs or write-behind changes remain in the previous Redis. They are processed when a policy with the same `keyPrefix` references that Redis again.");
+        EventReason BACKLOG_LEFT_BEHIND = warning(
+                "BacklogLeftBehind",
+                "A [removed queue or write-behind cache](policies.md#removing-a-queue-or-a-write-behind-cache) has jobs, changes or dead letters in Redis, or the operator could not count them.");
         EventReason POLICY_REJECTED = warning("PolicyRejected", "The policy is not accepted.");
         EventReason POLICY_CONFLICT = warning("PolicyConflict", "The policy conflicts with another policy.");
         EventReason UNSAFE_EVICTION = warning(

@@ -179,6 +179,14 @@ public interface PolicyConditions {
         Reason NOT_STORABLE = TYPE.problem("NotStorable", "The message names the caches and the causes.");
     }
 
+    interface QueuesNotDeclared {
+        ConditionType TYPE = badIfTrue(
+                "QueuesNotDeclared", "Present while a worker waits for a queue that no policy of its workload declares.");
+        Reason UNKNOWN_QUEUE = TYPE.problem(
+                "UnknownQueue",
+                "The pod annotation `redtier.io/job-queues` names the queue, so the pods get none of its jobs.");
+    }
+
     interface CachesNotEmptied {
         ConditionType TYPE = badIfTrue(
                 "CachesNotEmptied",
