@@ -181,7 +181,8 @@ public interface PolicyConditions {
 
     interface QueuesNotDeclared {
         ConditionType TYPE = badIfTrue(
-                "QueuesNotDeclared", "Present while a worker waits for a queue that no policy of its workload declares.");
+                "QueuesNotDeclared",
+                "Present while a worker waits for a queue that no policy of its workload declares.");
         Reason UNKNOWN_QUEUE = TYPE.problem(
                 "UnknownQueue",
                 "The pod annotation `redtier.io/job-queues` names the queue, so the pods get none of its jobs.");

@@ -3,6 +3,8 @@ package io.redtier.operator.policy;
 import io.redtier.compiler.injection.SidecarBypassCheck;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy;
+import io.redtier.compiler.warnings.UndeclaredQueues;
+import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.network.ClusterDomain;
@@ -90,6 +92,12 @@ final class PolicyPublication {
                 .latest(policy.id().namespace())
                 .ifPresent(routes -> PolicyAncestors.addTo(status, policy, targets, routes, before, now));
         return status;
+    }
+
+    Optional<StatusCondition> undeclaredQueues(Policy policy) {
+        return UndeclaredQueues.of(policy, watch::policiesOf, workload -> watch.injectedPods().of(workload).stream()
+                .flatMap(pod -> pod.queues().stream())
+                .toList());
     }
 
     private Map<ClusterId, String> notReady(Policy policy) {

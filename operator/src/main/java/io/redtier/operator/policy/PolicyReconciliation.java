@@ -141,6 +141,7 @@ public class PolicyReconciliation {
         List<StatusCondition> more = Stream.of(
                         emptied.trouble().or(recovered::trouble),
                         SuspendedCaches.resuming(policy, before, status),
+                        publication.undeclaredQueues(policy),
                         usage.condition(policy))
                 .flatMap(Optional::stream)
                 .toList();

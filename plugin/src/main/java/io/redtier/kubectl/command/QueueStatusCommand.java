@@ -1,6 +1,7 @@
 package io.redtier.kubectl.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.redtier.crds.conditions.PolicyConditions.QueuesNotDeclared;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.policy.QueueStatus;
 import io.redtier.crds.policy.WriteBehindStatus;
@@ -58,6 +59,7 @@ final class QueueStatusCommand extends ClusterCommand {
             terminal.say(
                     "the status shows no queue or write-behind cache; see: kubectl redtier explain policy " + name);
         }
+        QueuesNotDeclared.TYPE.findIn(status.getConditions()).ifPresent(found -> terminal.say(found.getMessage()));
         Optional<String> outdated = new OperatorCheck(kubectl, terminal).outdated();
         outdated.ifPresent(terminal::say);
         return outdated.isPresent() ? ExitCode.NOT_WELL : ExitCode.OK;

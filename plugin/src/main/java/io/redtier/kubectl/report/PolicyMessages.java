@@ -17,6 +17,7 @@ final class PolicyMessages {
             NoReadyPods PodRejected ObjectRejected NoCallsYet NotInjected TargetPortIsNumber NotIntercepted SpecSuspend
             Resuming Suspended KeyPartNotSecret CredentialsExposed NotMarkedByApp ResponsesNotCached NamespaceOverBudget
             BudgetExceeded PolicyPublished PolicyEnforced PolicyConflict PodEvicted WorkloadPolicyRemoved
+            BacklogLeftBehind QueuesNotDeclared UnknownQueue
             FormerRedisInUse FormerRedisLeft RedisKeyLeft DeadLettersRetried DeadLettersDiscarded DeadLettersDeleted""".split("\\s+"));
 
     /** The start of a message that names only a reason, a field or a number of instances. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.conditions.ConditionType;
 import io.redtier.crds.conditions.PolicyConditions.InstancesDegraded;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
+import io.redtier.crds.conditions.PolicyConditions.QueuesNotDeclared;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Adds a warning to a RedisCluster for each policy whose instances cannot use one of its Redis nodes, or whose sidecar
- * is bypassed. Pure.
+ * Adds a warning to a RedisCluster for each policy whose instances cannot use one of its Redis nodes, whose sidecar
+ * is bypassed, or whose workers name an undeclared queue. Pure.
  */
 public final class DegradedClients {
 
@@ -27,7 +28,8 @@ public final class DegradedClients {
                 .flatMap(policy -> Stream.of(
                         warning(policy, InstancesDegraded.TYPE)
                                 .filter(one -> mention.matcher(one.message()).find()),
-                        warning(policy, NotIntercepted.TYPE).filter(any -> refersTo(policy, cluster))))
+                        warning(policy, NotIntercepted.TYPE).filter(any -> refersTo(policy, cluster)),
+                        warning(policy, QueuesNotDeclared.TYPE).filter(any -> refersTo(policy, cluster))))
                 .flatMap(Optional::stream)
                 .toList());
     }

@@ -46,6 +46,14 @@ class DegradedClientsMockTest extends CommandFixture {
     }
 
     @Test
+    void statusWarnsOfAWorkerWithAnUndeclaredQueue() {
+        createPolicy("jobs", "{name: shop}", "QueuesNotDeclared", "pods name reports");
+
+        assertThat(kubectl.run("status", "shop").out())
+                .contains("warning (QueuesNotDeclared): CachePolicy default/jobs: pods name reports");
+    }
+
+    @Test
     void statusWarnsOfInstancesThatCannotUseARedisNodeOfTheRedisCluster() {
         createPolicy("catalog", "shop");
         createPolicy("unrelated", "shop-eu");

@@ -116,6 +116,14 @@ class QueueCommandsMockTest extends CommandFixture {
     }
 
     @Test
+    void namesTheUndeclaredQueueOfAWorker() {
+        reportStatus("{queues: [{name: report}], conditions: [{type: QueuesNotDeclared, status: 'True',"
+                + " reason: UnknownQueue, message: pods name reports, lastTransitionTime: '2030-01-01T00:00:00Z'}]}");
+
+        assertThat(exitsWith(0, "queue", "status", "mail").err()).contains("pods name reports");
+    }
+
+    @Test
     void showsOneQueueAndItsPause() {
         reportStatus("{queues: [{name: mails, paused: true}, {name: other}]}");
 

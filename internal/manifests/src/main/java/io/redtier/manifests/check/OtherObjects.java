@@ -65,9 +65,14 @@ final class OtherObjects {
     }
 
     boolean asksForSidecar(Workload workload) {
+        return withSidecar(workload).findAny().isPresent();
+    }
+
+    /** Returns the manifests of a workload whose pods ask for the sidecar. */
+    Stream<Manifest> withSidecar(Workload workload) {
         return objects.values().stream()
                 .filter(object -> workload.equals(new Workload(object.namespace(), object.kind(), object.name())))
-                .anyMatch(object -> InjectionRules.asksForSidecar(
+                .filter(object -> InjectionRules.asksForSidecar(
                         PodTemplate.of(object).label().asText()));
     }
 

@@ -10,11 +10,13 @@ import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyPrefixOwnership;
 import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyIndex;
+import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PolicyReader;
 import io.redtier.compiler.rules.Resolution;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.compiler.warnings.ProxyWarnings;
 import io.redtier.compiler.warnings.SpecConditions;
+import io.redtier.compiler.warnings.UndeclaredQueues;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.JwtIssuer;
 import io.redtier.crds.policy.RateLimitPolicy;
@@ -45,6 +47,7 @@ final class PolicyCheck {
     private final RedisServers servers;
     private final PolicyTargets targets;
     private final List<Finding> findings;
+    private final PolicyIndex index = new PolicyIndex();
     private final List<Source> sources = new ArrayList<>();
     private final Map<Workload, Resolution> resolutions = new LinkedHashMap<>();
 
@@ -104,7 +107,6 @@ final class PolicyCheck {
 
     private void compile() {
         List<Policy> all = sources.stream().map(Source::policy).toList();
-        PolicyIndex index = new PolicyIndex();
         Map<String, Map<String, String>> labels = new HashMap<>();
         for (Policy policy : all) {
             index.put(policy);
@@ -153,6 +155,11 @@ final class PolicyCheck {
                         Severity.warning,
                         condition.reason(),
                         condition.message())));
+        UndeclaredQueues.of(policy, index::ofWorkload, workload -> SidecarCheck.jobQueues(others, workload))
+                // The workload's CachePolicy may be in other files.
+                .filter(condition -> policy.id().kind() == PolicyKind.CACHE || options.complete())
+                .ifPresent(condition -> findings.add(
+                        manifest.findingAt("spec.queues", Severity.warning, condition.reason(), condition.message())));
         Stream.concat(servers.assumptions(policy).stream(), targets.assumptions(policy).stream())
                 .forEach(assumption -> findings.add(manifest.finding(Severity.unchecked, ASSUMED, assumption)));
     }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.redtier.compiler.injection.InjectedPod;
 import io.redtier.compiler.injection.InjectionRules;
+import io.redtier.compiler.injection.LocalApiAnnotations;
 import io.redtier.compiler.injection.PortRedirection;
 import io.redtier.compiler.injection.SidecarAnnotations;
 import io.redtier.compiler.injection.SidecarBypassCheck;
@@ -19,6 +20,7 @@ import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.manifests.read.Finding;
 import io.redtier.manifests.read.Finding.Severity;
 import io.redtier.manifests.read.Manifest;
+import io.redtier.runtime.document.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,14 @@ final class SidecarCheck {
                             .forEach(service -> check.intercept(pod, service)));
                     return check.findings.stream();
                 })
+                .toList();
+    }
+
+    /** Returns the queues whose jobs the sidecar of a workload would deliver. */
+    static List<String> jobQueues(OtherObjects others, Workload workload) {
+        return others.withSidecar(workload)
+                .flatMap(manifest -> new SidecarCheck(manifest).pod().stream())
+                .flatMap(pod -> LocalApiAnnotations.of(pod).queues().stream())
                 .toList();
     }
 
@@ -120,6 +130,7 @@ final class SidecarCheck {
                                 true,
                                 port.getName(),
                                 port.getContainerPort(),
+                                List.of(),
                                 List.of(),
                                 null));
     }

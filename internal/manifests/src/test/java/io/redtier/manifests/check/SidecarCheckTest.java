@@ -66,6 +66,27 @@ class SidecarCheckTest {
         assertThat(check(pod.replace("true", "check"))).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mails: {}, report: {}  | other: {}   | true
+            mails: {}, reports: {} | other: {}   | false
+            mails: {}              | reports: {} | false
+            """)
+    void warnsOfAQueueThatNoPolicyOfTheWorkerDeclares(String first, String second, boolean warns) {
+        String policy = """
+                ---
+                {apiVersion: redtier.io/v1, kind: CachePolicy, metadata: {name: %1$s}, spec: {clusterRef: {name: r},
+                  targetRefs: [{kind: Deployment, name: web}], keyPrefix: "%1$s:", queues: {%2$s}}}
+                """;
+        String worker = DEPLOYMENT.replace("{}", "{redtier.io/job-queues: 'mails,reports'}");
+
+        String findings = check(worker + policy.formatted("a", first) + policy.formatted("b", second));
+
+        assertThat(findings).doesNotContain("error");
+        assertThat(findings.contains("warning UnknownQueue")).isEqualTo(warns);
+        assertThat(check(worker)).as("without a policy in the files").isEmpty();
+    }
+
     @Test
     void aReplacedServiceIsCheckedToo() {
         assertThat(check(DEPLOYMENT + SERVICE + SERVICE.replace("8080", "http")))

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param sidecar whether it has one
  * @param port name of the port that the sidecar has taken over; null if it has no sidecar or that port no name
  * @param appPort number of the port on which the app itself listens; null without a sidecar
+ * @param queues whose jobs its sidecar delivers
  * @param mistakes of its annotations, which its sidecar does without; each with what to write instead
  * @param refusal why it can't have a sidecar, and what to write instead; null if it has one or could have
  */
@@ -31,6 +32,7 @@ public record InjectedPod(
         boolean sidecar,
         String port,
         Integer appPort,
+        List<String> queues,
         List<String> mistakes,
         String refusal) {
 
@@ -124,6 +126,7 @@ public record InjectedPod(
                         true,
                         port(sidecar),
                         appPort(sidecar),
+                        LocalApiAnnotations.of(pod).queues(),
                         SidecarAnnotations.of(pod).mistakes(),
                         null))
                 .orElseGet(() -> new InjectedPod(
@@ -132,6 +135,7 @@ public record InjectedPod(
                         false,
                         null,
                         null,
+                        List.of(),
                         List.of(),
                         InjectionRules.refusal(pod).orElse(null)));
     }

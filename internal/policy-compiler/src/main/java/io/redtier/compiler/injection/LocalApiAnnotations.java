@@ -22,7 +22,7 @@ public record LocalApiAnnotations(
         boolean enabled, List<String> queues, Integer jobPort, String pathPrefix, List<String> mistakes) {
     static final String API = "redtier.io/api";
 
-    private static final String QUEUES = "redtier.io/job-queues";
+    public static final String QUEUES = "redtier.io/job-queues";
     private static final String JOB_PORT = "redtier.io/job-port";
     private static final String PATH_PREFIX = "redtier.io/job-path-prefix";
 

@@ -139,7 +139,7 @@ class PolicyMessagesTest {
         ClusterId cluster = policy.clusters().iterator().next();
         List<SidecarBypassCheck> bypasses = SidecarBypassCheck.of(
                 names.target(),
-                List.of(new InjectedPod(names.target(), Map.of(), false, "http", 8080, List.of(), null)),
+                List.of(new InjectedPod(names.target(), Map.of(), false, "http", 8080, List.of(), List.of(), null)),
                 List.of());
         return List.of(
                 status(policy, result.with(complete, false, Duration.ZERO), Map.of(), bypasses),

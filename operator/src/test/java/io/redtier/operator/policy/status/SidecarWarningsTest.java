@@ -53,6 +53,6 @@ class SidecarWarningsTest {
     }
 
     private static InjectedPod pod(boolean sidecar, List<String> mistakes) {
-        return new InjectedPod(HELLO, Map.of(), sidecar, "http", 8080, mistakes, null);
+        return new InjectedPod(HELLO, Map.of(), sidecar, "http", 8080, List.of(), mistakes, null);
     }
 }
