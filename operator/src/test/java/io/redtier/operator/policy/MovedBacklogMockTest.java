@@ -121,7 +121,7 @@ class MovedBacklogMockTest {
 
         world.restartOperator(() -> editDocument("\"startedAt\":[0-9]+", "\"startedAt\":" + yesterday));
 
-        world.event(namespace, "mail", "FormerRedisLeft", "expired");
+        world.event(namespace, "mail", "FormerRedisLeft", "expired with 1 unfinished job and 0 dead letters");
         world.condition(namespace, "rival", "Accepted", "Accepted");
         assertThat(mayUseOldPrefix()).isFalse();
     }

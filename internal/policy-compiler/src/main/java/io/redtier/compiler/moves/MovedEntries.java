@@ -3,6 +3,7 @@ package io.redtier.compiler.moves;
 import io.redtier.compiler.rules.ClusterFacts;
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.KeyClaim;
+import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyPart;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.runtime.Lock;
@@ -10,6 +11,7 @@ import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import io.redtier.runtime.document.QueueEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the previous locations of a workload's queues, write-behind caches and locks. Pure. */
 public final class MovedEntries {
@@ -26,27 +29,52 @@ public final class MovedEntries {
     /** Returns the locations that entries leave with the next document. The work of a migration is already in its copy. */
     public static List<PreviousLocation> between(
             PolicyDocument before, PolicyDocument next, WorkloadInputs inputs, Instant now) {
-        PreviousLocation.Move move = new PreviousLocation.Move(before.generation(), now.toEpochMilli(), 0);
         Map<String, String> aliases = next.clusterAliases();
-        List<PreviousLocation> left = new ArrayList<>();
+        return locations(before, now).stream()
+                .filter(location -> target(location, next).isPresent()
+                        && !aliases.containsKey(location.cluster())
+                        && !returnsToSource(location, next, inputs))
+                .toList();
+    }
+
+    /** Returns the current and previous locations whose backlog the next document neither uses nor finishes. */
+    public static List<PreviousLocation> removed(PolicyDocument before, PolicyDocument next, Instant now) {
+        return Stream.concat(locations(before, now).stream(), before.previousLocations().stream())
+                .filter(location -> location.open() && location.kind() != PreviousLocation.Kind.Lock)
+                .filter(location -> claim(location.kind(), location.name(), next)
+                        .filter(current -> current.policy().equals(location.policy()))
+                        .isEmpty())
+                .toList();
+    }
+
+    private static List<PreviousLocation> locations(PolicyDocument document, Instant now) {
+        PreviousLocation.Move move = new PreviousLocation.Move(document.generation(), now.toEpochMilli(), 0);
+        List<PreviousLocation> all = new ArrayList<>();
         for (PreviousLocation.Kind kind : PreviousLocation.Kind.values()) {
-            for (String name : names(kind, before)) {
-                KeyClaim from = claim(kind, name, before).orElseThrow();
+            for (String name : names(kind, document)) {
+                KeyClaim from = claim(kind, name, document).orElseThrow();
                 String cluster = from.cluster().text();
-                left.add(new PreviousLocation(
+                all.add(new PreviousLocation(
                         kind,
                         name,
                         from.policy(),
                         cluster,
                         from.prefix(),
-                        before.clusters().get(cluster),
+                        document.clusters().get(cluster),
                         move));
             }
         }
-        left.removeIf(location -> target(location, next).isEmpty()
-                || aliases.containsKey(location.cluster())
-                || returnsToSource(location, next, inputs));
-        return left;
+        return all;
+    }
+
+    /** Returns where a policy's spec puts the queue or write-behind cache with the name of this location's entry. */
+    public static Optional<KeyClaim> declared(PreviousLocation location, Policy policy) {
+        PolicyPart part = policy.part();
+        return location.kind() == PreviousLocation.Kind.Queue
+                ? Optional.ofNullable(part.queues().get(location.name())).map(MovedEntries::claim)
+                : Optional.ofNullable(part.caches().get(location.name()))
+                        .filter(cache -> cache.strategy() == CacheEntry.Strategy.WriteBehind)
+                        .map(MovedEntries::claim);
     }
 
     /** Returns where the entry is now; empty if its policy no longer has the entry, or the entry is in this location. */
@@ -109,17 +137,19 @@ public final class MovedEntries {
 
     private static Optional<KeyClaim> claim(PreviousLocation.Kind kind, String name, PolicyDocument document) {
         return switch (kind) {
-            case Queue ->
-                Optional.ofNullable(document.queues().get(name))
-                        .map(queue ->
-                                new KeyClaim(queue.policy(), ClusterId.parse(queue.cluster()), queue.keyPrefix()));
+            case Queue -> Optional.ofNullable(document.queues().get(name)).map(MovedEntries::claim);
             case Lock ->
                 Optional.ofNullable(document.locks().get(name))
                         .map(lock -> new KeyClaim(lock.policy(), ClusterId.parse(lock.cluster()), lock.keyPrefix()));
-            case WriteBehind ->
-                Optional.ofNullable(document.caches().get(name))
-                        .map(cache ->
-                                new KeyClaim(cache.policy(), ClusterId.parse(cache.cluster()), cache.keyPrefix()));
+            case WriteBehind -> Optional.ofNullable(document.caches().get(name)).map(MovedEntries::claim);
         };
+    }
+
+    private static KeyClaim claim(QueueEntry queue) {
+        return new KeyClaim(queue.policy(), ClusterId.parse(queue.cluster()), queue.keyPrefix());
+    }
+
+    private static KeyClaim claim(CacheEntry cache) {
+        return new KeyClaim(cache.policy(), ClusterId.parse(cache.cluster()), cache.keyPrefix());
     }
 }

@@ -83,6 +83,16 @@ public record Backlogs(PolicyPart part, Instant readAt, Map<String, Jobs> queues
                 + writeBehind.values().stream().mapToLong(Changes::dead).sum();
     }
 
+    /** Returns the counts for a message, such as "2 unfinished jobs and 1 dead letter". */
+    String described() {
+        return counted(pending(), queues.isEmpty() ? "pending change" : "unfinished job") + " and "
+                + counted(dead(), "dead letter");
+    }
+
+    private static String counted(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
     /** Returns whether both have the same number of jobs and changes, and the oldest are from the same millisecond. */
     boolean matches(Backlogs other) {
         return pending() == other.pending() && oldest().equals(other.oldest());

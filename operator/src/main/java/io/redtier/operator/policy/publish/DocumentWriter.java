@@ -49,6 +49,7 @@ final class DocumentWriter {
     private final ReadyPods pods;
     private final Bindings bindings;
     private final PreviousLocations previousLocations;
+    private final RemovedBacklogs removedBacklogs;
     private final DocumentConfigMaps configMaps;
     private final PolicyReporter reporter;
     private final SuspendedCaches suspended;
@@ -69,6 +70,7 @@ final class DocumentWriter {
         this.bindings = new Bindings(watch);
         this.configMaps = new DocumentConfigMaps(watch);
         this.previousLocations = new PreviousLocations(watch, endpoints, redis, reporter, settings, clock);
+        this.removedBacklogs = new RemovedBacklogs(watch, client, redis, reporter, clock);
         this.reporter = reporter;
         this.suspended = suspended;
         this.settings = settings;
@@ -135,6 +137,7 @@ final class DocumentWriter {
         Map<ClusterId, String> unremoved = remove(inputs.workload(), left, state);
         state.users().release(state.document(), document, document.generation(), inputs);
         state.unchanged().published(resolution.decisions().keySet(), state.document(), document);
+        removedBacklogs.report(state.document(), document);
         state.set(document, json, named, unremoved.keySet());
         state.proven().addAll(known.endpoints().keySet());
         state.unproven().removeAll(inputs.clusters().keySet());
@@ -220,6 +223,7 @@ final class DocumentWriter {
         String json = Generations.json(document);
         state.documents()
                 .writeFor(FAREWELL, known.endpoints(), document, state.signer().sign(json), problems);
+        removedBacklogs.report(state.document(), document);
         state.set(document, json, problems.keySet(), Set.of());
         return problems;
     }

@@ -84,7 +84,7 @@ final class PreviousLocations {
             if (cluster.isEmpty()) {
                 reporter.locationLeft(location, "the workload can no longer use that Redis");
             } else if (schedule.isReleased(move, now)) {
-                reporter.locationLeft(location, "its reservation expired");
+                reporter.locationLeft(location, expired(location, probe));
             } else if (!added.contains(location) || !probe.isCopied(location, inputs)) {
                 if (location.open() && shouldClose(location, next, probe, state.locationChecks())) {
                     move = new PreviousLocation.Move(move.lastGeneration(), move.startedAt(), now.toEpochMilli());
@@ -99,7 +99,7 @@ final class PreviousLocations {
             PreviousLocation location, PolicyDocument next, LocationProbe probe, Map<PreviousLocation, Check> checks) {
         Instant now = clock.instant();
         if (schedule.mustClose(location.move(), now)) {
-            reporter.locationLeft(location, "its reservation expired");
+            reporter.locationLeft(location, expired(location, probe));
             return true;
         }
         Check last = checks.computeIfAbsent(location, first -> new Check(now, null));
@@ -127,6 +127,16 @@ final class PreviousLocations {
             reporter.locationInUse(location, settings.moveGraceMax());
         }
         return finished;
+    }
+
+    private static String expired(PreviousLocation location, LocationProbe probe) {
+        return "its reservation expired"
+                + Optional.of(location)
+                        .filter(PreviousLocation::open)
+                        .map(probe::backlog)
+                        .filter(Backlogs::isComplete)
+                        .map(backlog -> " with " + backlog.described())
+                        .orElse("");
     }
 
     /** Instances write older changes first, so a lost Redis would stop the changes in the new Redis too. */

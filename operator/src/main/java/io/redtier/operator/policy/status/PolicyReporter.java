@@ -2,6 +2,7 @@ package io.redtier.operator.policy.status;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.compiler.requests.QueueRequest;
 import io.redtier.compiler.requests.QuotaRequest;
@@ -22,6 +23,7 @@ import io.redtier.crds.conditions.PolicyConditions.Enforced;
 import io.redtier.crds.conditions.PolicyConditions.NotIntercepted;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.StatusCondition.Truth;
+import io.redtier.crds.policy.CachePolicy;
 import io.redtier.operator.policy.model.ClusterConnection;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.UserSecrets.OrphanedUser;
@@ -225,6 +227,38 @@ public class PolicyReporter {
                     "work of " + location.name() + " may remain under " + described(location) + ": " + reason
                             + "; to process it, reference that location again");
         }
+    }
+
+    /**
+     * Records what a removed queue or write-behind cache leaves in Redis, also if its policy is deleted.
+     *
+     * @param counts empty if Redis could not be read
+     */
+    public void backlogLeft(PreviousLocation location, Optional<String> counts) {
+        PolicyId id = policyOf(location);
+        HasMetadata policy = watch.object(id);
+        if (policy == null) {
+            policy = new CachePolicy();
+            policy.setMetadata(new ObjectMetaBuilder()
+                    .withNamespace(id.namespace())
+                    .withName(id.name())
+                    .build());
+        }
+        boolean queue = location.kind() == PreviousLocation.Kind.Queue;
+        String where = " under the key prefix " + location.keyPrefix() + " on "
+                + ClusterId.parse(location.cluster()).described();
+        events.record(
+                policy,
+                PolicyEvent.BACKLOG_LEFT_BEHIND,
+                (queue ? "the queue " : "the write-behind cache ") + location.name() + " of " + id.text()
+                        + " was removed"
+                        + counts.map(text -> " and leaves " + text + where + ". To get them back")
+                                .orElse(", and the operator could not count what it leaves" + where
+                                        + ", because that Redis is deleted, unreachable or denies access. To get back"
+                                        + " what remains")
+                        + ", declare spec." + (queue ? "queues." : "caches.") + location.name()
+                        + (queue ? "" : " with strategy WriteBehind")
+                        + " in a CachePolicy with that keyPrefix and clusterRef");
     }
 
     private static String described(PreviousLocation location) {
