@@ -11,4 +11,10 @@ public interface StatefulPolicies {
      * not known yet.
      */
     OptionalLong countOn(RedisCluster cluster);
+
+    /**
+     * Returns how many workloads have locks, queues or caches with the only copy in effect on the RedisCluster; empty while the
+     * policies are not known yet.
+     */
+    OptionalLong workloadsNeedingAllKeys(RedisCluster cluster);
 }

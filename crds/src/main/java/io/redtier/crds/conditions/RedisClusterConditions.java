@@ -189,7 +189,7 @@ public interface RedisClusterConditions {
                 .waitsFor(PODS);
         Reason MEMORY_NEEDS_APPROVAL = TYPE.warning(
                         "MemoryNeedsApproval",
-                        "A lower `maxmemory` would make Redis reject writes, or evict the locks or counters of a policy, and requires approval. So do the first replicas, if the only copy has no room for a fork.")
+                        "A lower `maxmemory` or another eviction policy would make Redis reject writes, or evict the locks, counters or jobs of a policy, and requires approval. So do the first replicas, if the only copy has no room for a fork.")
                 .stalls();
         Reason RESIZE_PENDING = TYPE.warning(
                 "ResizePending",

@@ -1,8 +1,8 @@
 package io.redtier.crds.externalredis;
 
+import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.Mode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,8 +25,7 @@ public record ExternalProperties(
         return new ExternalProperties(
                 Optional.ofNullable(found.getEvictionPolicy())
                         .or(() -> Optional.ofNullable(declared.getEvictionPolicy())
-                                .map(policy ->
-                                        policy.name().toLowerCase(Locale.ROOT).replace('_', '-')))
+                                .map(EvictionPolicy::directiveValue))
                         .orElse(null),
                 declared.getDurable() == null ? found.getAppendOnly() : declared.getDurable(),
                 spec.getMode() != Mode.Cluster && Boolean.TRUE.equals(sharded),

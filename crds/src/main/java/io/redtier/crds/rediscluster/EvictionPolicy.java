@@ -1,6 +1,7 @@
 package io.redtier.crds.rediscluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
 
 /** What Redis does when it reaches its memory limit; Redis' own words (`maxmemory-policy`). */
 public enum EvictionPolicy {
@@ -27,5 +28,20 @@ public enum EvictionPolicy {
     VOLATILE_RANDOM,
     /** Evict the key with the shortest remaining ttl. */
     @JsonProperty("volatile-ttl")
-    VOLATILE_TTL
+    VOLATILE_TTL;
+
+    /** Returns the policy that a spec names, or else the default for its persistence. */
+    public static EvictionPolicy of(RedisClusterSpec spec) {
+        if (spec.getMemory() != null && spec.getMemory().getPolicy() != null) {
+            return spec.getMemory().getPolicy();
+        }
+        return spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly
+                ? NOEVICTION
+                : ALLKEYS_LRU;
+    }
+
+    /** Returns the value of {@code maxmemory-policy}. */
+    public String directiveValue() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

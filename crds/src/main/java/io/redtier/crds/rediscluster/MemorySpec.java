@@ -3,7 +3,6 @@ package io.redtier.crds.rediscluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
-import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
@@ -20,11 +19,6 @@ import lombok.Data;
 @ValidationRule(
         value = "has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)",
         message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)")
-@ValidationRule(
-        value = "!has(self.evictCachedValues) || !self.evictCachedValues || self.policy == 'noeviction'",
-        message = "evictCachedValues requires policy: noeviction, because Redis evicts keys itself with any other"
-                + " policy; set policy: noeviction, or remove evictCachedValues",
-        fieldPath = ".evictCachedValues")
 @SchemaCustomizer(value = MapLists.class, input = "budgets[namespace]")
 @Data
 public class MemorySpec {
@@ -42,16 +36,17 @@ public class MemorySpec {
     @Max(95)
     private Integer maxMemoryPercentOfLimit;
 
+    // No default in the schema, because it depends on persistence.mode. Read it with EvictionPolicy.of.
     @JsonPropertyDescription(
-            "The eviction policy (maxmemory-policy) that Redis applies at the memory limit. Locks require noeviction."
-                    + " Default: allkeys-lru.")
-    @Default("allkeys-lru")
+            "The eviction policy (maxmemory-policy) that Redis applies at the memory limit. Locks, queues and"
+                    + " write-behind caches require noeviction. Default: noeviction if persistence.mode is AppendOnly,"
+                    + " and otherwise allkeys-lru.")
     private EvictionPolicy policy;
 
     @JsonPropertyDescription(
             "Whether the operator deletes cached values before the reserve is reached, purged and least recently used"
                     + " values first. The operator never deletes locks, counters, jobs or other data. If true, explicit puts also"
-                    + " obey the reserve. Requires policy: noeviction. Default: false.")
+                    + " obey the reserve. Requires the policy noeviction. Default: false.")
     private Boolean evictCachedValues;
 
     @JsonPropertyDescription(

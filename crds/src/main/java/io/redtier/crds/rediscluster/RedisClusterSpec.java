@@ -77,6 +77,13 @@ import lombok.Data;
                         + "keys; leave room for buffers and forks",
         fieldPath = ".memory.maxMemory")
 @ValidationRule(
+        value = "!has(self.memory.evictCachedValues) || !self.memory.evictCachedValues || (has(self.memory.policy) ?"
+                + " self.memory.policy == 'noeviction' : has(self.persistence) && has(self.persistence.mode) &&"
+                + " self.persistence.mode == 'AppendOnly')",
+        message = "evictCachedValues requires policy: noeviction, because Redis evicts keys itself with any other"
+                + " policy; set policy: noeviction, or remove evictCachedValues",
+        fieldPath = ".memory.evictCachedValues")
+@ValidationRule(
         value = "!has(self.monitoring) || !has(self.monitoring.podMonitor) || !self.monitoring.podMonitor ||"
                 + " (has(self.exporter) && (!has(self.exporter.enabled) || self.exporter.enabled))",
         message = "a PodMonitor requires an exporter to scrape; also set spec.exporter: {enabled: true}",

@@ -51,7 +51,7 @@ public final class RestoreCapacity {
     }
 
     private static boolean evicts(RedisCluster cluster) {
-        return cluster.getSpec().getMemory().getPolicy() != EvictionPolicy.NOEVICTION;
+        return EvictionPolicy.of(cluster.getSpec()) != EvictionPolicy.NOEVICTION;
     }
 
     /** Returns what a node holds once the backup is spread over fewer shards than it has; 0 if there are not fewer. */

@@ -79,7 +79,7 @@ final class NodeSteps {
         pass.observed = observation.observe(pass.cluster, pass.spec.window(), answers, pass.context);
     }
 
-    /** Holds the spec back while its maxmemory would make Redis reject writes, or evict the state of policies. */
+    /** Holds the spec back while its maxmemory or eviction policy would make Redis reject writes, or evict the state of policies. */
     void checkMaxMemory(Reconciliation pass) {
         Observed seen = pass.observed;
         if (!pass.isPaused() && seen.error().isEmpty()) {

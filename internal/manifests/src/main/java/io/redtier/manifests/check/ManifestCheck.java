@@ -52,7 +52,7 @@ public final class ManifestCheck {
         resources.forEach(resource -> outsideDocuments.addAll(ValueCheck.ofExternalAccess(resource)));
         OtherObjects objects = new OtherObjects(others);
         List<PolicyDocument> documents =
-                PolicyCheck.run(lastDefinitions(resources, findings), objects, options, findings);
+                PolicyCheck.run(lastDefinitions(resources, findings), objects, options, findings, outsideDocuments);
         outsideDocuments.addAll(SidecarCheck.of(objects));
         outsideDocuments.addAll(ofReplaced(resources, others, options));
         outsideDocuments.removeAll(Set.copyOf(findings));
@@ -84,6 +84,7 @@ public final class ManifestCheck {
                             .toList(),
                     objects,
                     options,
+                    findings,
                     findings);
             findings.addAll(SidecarCheck.of(objects));
         }

@@ -12,11 +12,13 @@ import io.redtier.compiler.rules.Policy;
 import io.redtier.compiler.rules.PolicyIndex;
 import io.redtier.compiler.rules.PolicyKind;
 import io.redtier.compiler.rules.PolicyReader;
+import io.redtier.compiler.rules.QuotaRisks;
 import io.redtier.compiler.rules.Resolution;
 import io.redtier.compiler.rules.WorkloadInputs;
 import io.redtier.compiler.warnings.ProxyWarnings;
 import io.redtier.compiler.warnings.SpecConditions;
 import io.redtier.compiler.warnings.UndeclaredQueues;
+import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.JwtIssuer;
 import io.redtier.crds.policy.RateLimitPolicy;
@@ -31,6 +33,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,21 +51,37 @@ final class PolicyCheck {
     private final PolicyTargets targets;
     private final List<Finding> findings;
     private final PolicyIndex index = new PolicyIndex();
+    private final List<Finding> outsideDocuments;
+    private final Map<ClusterId, ClusterFacts> facts = new HashMap<>();
     private final List<Source> sources = new ArrayList<>();
     private final Map<Workload, Resolution> resolutions = new LinkedHashMap<>();
 
-    private PolicyCheck(List<Resource> resources, OtherObjects others, CheckOptions options, List<Finding> findings) {
+    private PolicyCheck(
+            List<Resource> resources,
+            OtherObjects others,
+            CheckOptions options,
+            List<Finding> findings,
+            List<Finding> outsideDocuments) {
         this.others = others;
         this.options = options;
         this.servers = new RedisServers(resources, others, options.complete());
         this.targets = new PolicyTargets(others, options.complete());
         this.findings = findings;
+        this.outsideDocuments = outsideDocuments;
     }
 
-    /** Adds to the findings, and returns the document of each workload that gets one. */
+    /**
+     * Adds to the findings, and returns the document of each workload that gets one.
+     *
+     * @param outsideDocuments receives the errors of policies that the operator accepts nevertheless
+     */
     static List<PolicyDocument> run(
-            List<Resource> resources, OtherObjects others, CheckOptions options, List<Finding> findings) {
-        PolicyCheck check = new PolicyCheck(resources, others, options, findings);
+            List<Resource> resources,
+            OtherObjects others,
+            CheckOptions options,
+            List<Finding> findings,
+            List<Finding> outsideDocuments) {
+        PolicyCheck check = new PolicyCheck(resources, others, options, findings, outsideDocuments);
         resources.forEach(check::read);
         check.compile();
         check.sources.forEach(check::report);
@@ -114,7 +133,7 @@ final class PolicyCheck {
                     policy.id().namespace(),
                     Map.of(OtherObjects.NAME_LABEL, policy.id().namespace()));
         }
-        Map<ClusterId, ClusterFacts> facts = servers.facts(all);
+        facts.putAll(servers.facts(all));
         List<WorkloadInputs> workloads = all.stream()
                 .flatMap(policy -> policy.targets().workloads().stream())
                 .distinct()
@@ -178,9 +197,15 @@ final class PolicyCheck {
             findings.add(source.manifest()
                     .finding(Severity.error, acceptance.reason().with(message).reason(), message));
         }
-        acceptance
-                .warnings()
-                .forEach(warning -> findings.add(source.manifest().finding(Severity.warning, WARNING, warning)));
+        Optional<String> evictedQuotas = QuotaRisks.eviction(policy, facts);
+        for (String warning : acceptance.warnings()) {
+            if (evictedQuotas.equals(Optional.of(warning))) {
+                String reason = Accepted.UNSAFE_EVICTION.with(warning).reason();
+                outsideDocuments.add(source.manifest().finding(Severity.error, reason, warning));
+            } else {
+                findings.add(source.manifest().finding(Severity.warning, WARNING, warning));
+            }
+        }
         acceptance
                 .recommendations()
                 .forEach(text -> findings.add(source.manifest().finding(Severity.note, "Recommendation", text)));

@@ -31,7 +31,6 @@ import io.redtier.crds.usage.ClusterUsageStatus;
 import io.redtier.crds.usage.NamespaceUsage;
 import io.redtier.runtime.document.ClusterEntry;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +60,9 @@ public record ClusterFacts(
         Source source) {
 
     private static final String NO_EVICTION = "noeviction";
+
+    /** A kind in {@code status.pendingApprovals}. */
+    private static final String END_EVICTION = "EndEviction";
 
     /**
      * Where clients find a Redis.
@@ -114,7 +116,7 @@ public record ClusterFacts(
                 services(id, servedMode(cluster), spec.getSentinel()),
                 new Server(
                         spec.getReplicas() == null ? 0 : spec.getReplicas(),
-                        evictionPolicy(spec),
+                        evictionPolicy(cluster),
                         spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
                         true,
                         false,
@@ -222,14 +224,17 @@ public record ClusterFacts(
         return mode == Mode.Sentinel ? ClusterEntry.Mode.Sentinel : ClusterEntry.Mode.Standalone;
     }
 
-    private static String evictionPolicy(RedisClusterSpec spec) {
-        EvictionPolicy policy =
-                spec.getMemory() == null ? null : spec.getMemory().getPolicy();
-        // Redis' own spelling differs from the constants' in the dash and the case alone.
-        return (policy == null ? EvictionPolicy.ALLKEYS_LRU : policy)
-                .name()
-                .toLowerCase(Locale.ROOT)
-                .replace('_', '-');
+    /** Redis keeps evicting while the change to a derived {@code noeviction} waits for its approval. */
+    private static String evictionPolicy(RedisCluster cluster) {
+        boolean stillEvicts =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(RedisClusterStatus::getPendingApprovals)
+                        .orElse(List.of())
+                        .stream()
+                        .anyMatch(approval -> END_EVICTION.equals(approval.getKind()));
+        return stillEvicts && cluster.getSpec().getMemory().getPolicy() == null
+                ? "other than " + NO_EVICTION
+                : EvictionPolicy.of(cluster.getSpec()).directiveValue();
     }
 
     /** Returns whether an allowed namespace may use a key, or all keys with a prefix. */

@@ -2,7 +2,6 @@ package io.redtier.compiler.rules;
 
 import io.redtier.compiler.rules.Policy.ClusterUse;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
-import io.redtier.crds.ClusterKind;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
@@ -12,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Checks a policy against what its Redis does not report, the commands that it lacks, and the quotas that it could lose. Pure. */
+/** Checks a policy against what its Redis does not report, and the commands that it lacks. Pure. */
 final class ServerRequirements {
 
     private ServerRequirements() {}
@@ -39,7 +37,7 @@ final class ServerRequirements {
     static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>();
         policy.uses().forEach(use -> warnings.addAll(unknown(use, inputs)));
-        warnings.addAll(quotaRisks(policy, inputs));
+        warnings.addAll(QuotaRisks.warnings(policy, inputs.clusters()));
         warnings.addAll(withoutWait(policy.part().locks(), inputs));
         new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
             ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(cache.cluster()));
@@ -110,41 +108,6 @@ final class ServerRequirements {
                     case DEFAULT, PREFIX, CACHE, LIMIT -> Optional.empty();
                 };
         return cluster.filter(use.cluster().text()::equals).isPresent();
-    }
-
-    /** A Redis that evicts or loses the usage of a calendar quota gives subjects a new quota. */
-    private static List<String> quotaRisks(Policy policy, WorkloadInputs inputs) {
-        List<String> warnings = new ArrayList<>();
-        var quotas = policy.part().limits().entrySet().stream()
-                .filter(limit -> isQuota(limit.getValue()))
-                .toList();
-        if (quotas.isEmpty()) {
-            return warnings;
-        }
-        // All limits of a policy use the same Redis.
-        ClusterFacts cluster =
-                inputs.clusters().get(ClusterId.parse(quotas.get(0).getValue().cluster()));
-        String start = quotas.stream()
-                        .map(limit -> "spec.limits." + limit.getKey())
-                        .sorted()
-                        .collect(Collectors.joining(", "))
-                + ": " + cluster.id().described();
-        boolean external = cluster.id().kind() == ClusterKind.ExternalRedis;
-        if (cluster.evicts()) {
-            warnings.add(start + " has memory policy " + cluster.server().evictionPolicy()
-                    + " and may evict the usage of a quota; use a Redis with noeviction");
-        }
-        if (Boolean.FALSE.equals(cluster.server().durable())) {
-            warnings.add(start + " may lose the usage of a quota when it restarts; "
-                    + (external ? "set appendonly yes there" : "set its persistence.mode to AppendOnly"));
-        }
-        if (external
-                && cluster.server().observed()
-                && (cluster.server().durable() == null || cluster.server().evictionPolicy() == null)) {
-            warnings.add(start + " does not report whether it could evict or lose the usage of a quota; set its"
-                    + " spec.declared");
-        }
-        return warnings;
     }
 
     static boolean isQuota(LimitEntry limit) {

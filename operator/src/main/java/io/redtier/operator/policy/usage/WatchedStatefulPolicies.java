@@ -5,8 +5,15 @@ import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.StatefulPolicies;
 import io.redtier.operator.policy.watch.PolicyWatch;
+import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.document.LockEntry;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
+import io.redtier.runtime.document.QueueEntry;
 import jakarta.inject.Singleton;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Counts the policies that the eviction of keys would harm. Thread-safe. */
 @Singleton
@@ -29,5 +36,32 @@ final class WatchedStatefulPolicies implements StatefulPolicies {
                                         && use.purpose() != Purpose.CACHE))
                         .count())
                 : OptionalLong.empty();
+    }
+
+    /** Reads the published documents, because a rejected policy keeps its earlier entries in effect. */
+    @Override
+    public OptionalLong workloadsNeedingAllKeys(RedisCluster cluster) {
+        if (!watch.isComplete()) {
+            return OptionalLong.empty();
+        }
+        String id = ClusterId.of(cluster).text();
+        return OptionalLong.of(watch.policies().stream()
+                .flatMap(policy -> watch.publishedWith(policy).stream())
+                .distinct()
+                .flatMap(workload -> PublishedDocuments.load(workload, watch).stream())
+                .filter(published -> withKeysToKeep(published.document()).anyMatch(id::equals))
+                .count());
+    }
+
+    /** Returns the Redis of each entry whose keys must not be evicted. */
+    private static Stream<String> withKeysToKeep(PolicyDocument document) {
+        return Stream.of(
+                        document.locks().values().stream().map(LockEntry::cluster),
+                        document.queues().values().stream().map(QueueEntry::cluster),
+                        document.caches().values().stream()
+                                .filter(CacheEntry::holdsOnlyCopy)
+                                .map(CacheEntry::cluster),
+                        document.previousLocations().stream().map(PreviousLocation::cluster))
+                .flatMap(clusters -> clusters);
     }
 }

@@ -14,7 +14,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +29,8 @@ import java.util.function.Function;
 public final class RedisConf {
 
     public static final String MAXMEMORY = "maxmemory";
+
+    public static final String EVICTION_POLICY = "maxmemory-policy";
 
     public static final String SAVE = "save";
 
@@ -101,7 +102,7 @@ public final class RedisConf {
         if (memory.getMaxMemory() != null) {
             live.put(MAXMEMORY, floor(Quantity.getAmountInBytes(memory.getMaxMemory())));
         }
-        live.put("maxmemory-policy", word(memory.getPolicy()));
+        live.put(EVICTION_POLICY, EvictionPolicy.of(cluster.getSpec()).directiveValue());
         if (ClusterSpec.isSharded(cluster)) {
             live.put(
                     "cluster-node-timeout",
@@ -179,10 +180,5 @@ public final class RedisConf {
     /** Changes whenever that part of {@link #render} does which running nodes don't take. */
     public static String checksum(RedisCluster cluster) {
         return Sha256.hex(fixed(cluster), 8);
-    }
-
-    /** How Redis spells the policy. */
-    private static String word(EvictionPolicy policy) {
-        return policy.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Holds back a lower {@code maxmemory} that would do harm, and reports the keys that any other one evicts. Thread-safe. */
+/**
+ * Holds back a lower {@code maxmemory} or another eviction policy that would do harm, and reports the keys that any other
+ * reduction evicts. Thread-safe.
+ */
 @Singleton
 public final class EvictionGuard {
 
@@ -49,20 +52,44 @@ public final class EvictionGuard {
 
     /** Returns why the spec has to wait. Call this before the directives are set. */
     public Optional<BlockingError> objection(RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+        if (Following.hasCopy(cluster)) {
+            return Optional.empty();
+        }
+        Optional<MemoryReduction> reduction = reduction(cluster, observed, context);
+        return observed.config()
+                .evictionPolicy()
+                .flatMap(before -> objection(new EvictionChange(cluster, before), reduction, observed, context))
+                .or(() -> reduction.flatMap(lower -> lower.objection(() -> policies.countOn(cluster))));
+    }
+
+    private Optional<BlockingError> objection(
+            EvictionChange change,
+            Optional<MemoryReduction> reduction,
+            Observed observed,
+            Context<RedisCluster> context) {
+        if (!change.starts() && !change.endsImplicitly()) {
+            return Optional.empty();
+        }
+        RedisCluster cluster = change.cluster();
+        Optional<String> harm = reduction.flatMap(lower -> lower.finding(() -> policies.countOn(cluster)));
+        return change.starts()
+                ? change.objectionToStart(policies.workloadsNeedingAllKeys(cluster), harm)
+                : change.objectionToEnd(
+                        usage(cluster, observed, true, context), unobserved(cluster, observed, context), harm);
+    }
+
+    private Optional<MemoryReduction> reduction(
+            RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
         Capacity before = accepted.get(cluster.getMetadata().getUid());
         Capacity now = Capacity.of(cluster);
         boolean lowered = AppliedMaxMemory.isLowered(cluster, context);
         // Drift is repaired without asking. A lower value is checked until the objects have it, because the data may
         // grow.
-        if (Following.hasCopy(cluster)
-                || (now.equals(before)
-                        && !lowered
-                        && !MaxMemory.of(cluster, context).isLimitLowered())) {
+        if (now.equals(before) && !lowered && !MaxMemory.of(cluster, context).isLimitLowered()) {
             return Optional.empty();
         }
         List<String> unobserved = lowered ? unobserved(cluster, observed, context) : List.of();
-        return new MemoryReduction(cluster, usage(cluster, observed, true, context), unobserved)
-                .objection(() -> policies.countOn(cluster));
+        return Optional.of(new MemoryReduction(cluster, usage(cluster, observed, true, context), unobserved));
     }
 
     /**

@@ -24,6 +24,8 @@ import java.util.function.Supplier;
  */
 record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> unobserved) {
 
+    static final String UNTIL_THEN = ". Until then, only the users of this generation are applied.";
+
     private static final String REMEDY = ". Expect more cache misses, or raise spec.memory";
 
     /**
@@ -50,29 +52,40 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
      * @param policies the number of policies that keep more than cached values here; empty if that is unknown
      */
     Optional<BlockingError> objection(Supplier<OptionalLong> policies) {
-        List<String> full =
-                nodes.stream().filter(Usage::overflows).map(Usage::pod).toList();
-        if (full.isEmpty() && unobserved.isEmpty()) {
-            return Optional.empty();
-        }
         ApprovalRequest approval = new ApprovalRequest(
                 ApprovalKind.LowerMaxMemory,
-                ApprovalRequest.idOf("lower maxmemory " + Rollout.edit(cluster)),
+                approvalId(cluster),
                 "lower maxmemory anyway",
                 evicts() ? "the keys that Redis evicts to fit the new maxmemory" : "");
-        String finding = full.isEmpty()
-                ? "the memory use of " + Listing.names(unobserved) + " is unknown"
-                : "the data of " + String.join(", ", full) + " exceeds the new maxmemory";
-        return harm(policies)
+        return finding(policies)
                 .filter(any -> !approval.isTaken(ClusterSpec.approved(cluster)))
-                .map(harm -> ApprovalOffers.error(
+                .map(finding -> ApprovalOffers.error(
                         ConfigurationApplied.MEMORY_NEEDS_APPROVAL,
-                        finding + ", so Redis " + harm + ". Until then, only the users of this generation are applied."
+                        finding
+                                + UNTIL_THEN
                                 + (evictsCachedValues()
                                         ? " To avoid rejected writes, lower maxmemory in steps that are smaller than the reserve"
                                         : " Undo the change or delete keys"),
                         cluster,
                         approval));
+    }
+
+    /** Returns the ID for all changes of {@code spec.memory} in this generation, because the annotation holds only one. */
+    static String approvalId(RedisCluster cluster) {
+        return ApprovalRequest.idOf("lower maxmemory " + Rollout.edit(cluster));
+    }
+
+    /** Describes the harm of the new {@code maxmemory}; empty if it does none. */
+    Optional<String> finding(Supplier<OptionalLong> policies) {
+        List<String> full =
+                nodes.stream().filter(Usage::overflows).map(Usage::pod).toList();
+        if (full.isEmpty() && unobserved.isEmpty()) {
+            return Optional.empty();
+        }
+        String cause = full.isEmpty()
+                ? "the memory use of " + Listing.names(unobserved) + " is unknown"
+                : "the data of " + String.join(", ", full) + " exceeds the new maxmemory";
+        return harm(policies).map(harm -> cause + ", so Redis " + harm);
     }
 
     private Optional<String> harm(Supplier<OptionalLong> policies) {
@@ -132,7 +145,7 @@ record MemoryReduction(RedisCluster cluster, List<Usage> nodes, List<String> uno
     }
 
     private boolean evicts() {
-        return cluster.getSpec().getMemory().getPolicy() != EvictionPolicy.NOEVICTION;
+        return EvictionPolicy.of(cluster.getSpec()) != EvictionPolicy.NOEVICTION;
     }
 
     private boolean evictsCachedValues() {

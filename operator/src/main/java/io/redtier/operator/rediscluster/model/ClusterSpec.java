@@ -7,6 +7,7 @@ import io.redtier.compiler.requests.FailoverRequest;
 import io.redtier.crds.rediscluster.ClientCertificates;
 import io.redtier.crds.rediscluster.ClusterModeSpec;
 import io.redtier.crds.rediscluster.DisruptionBudgetMode;
+import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.ExporterSpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.PersistenceMode;
@@ -222,7 +223,7 @@ public final class ClusterSpec {
 
     /** Whether Redis may drop any key when its memory is full, so that nobody relies on one. */
     public static boolean evictsAnyKey(RedisCluster cluster) {
-        return cluster.getSpec().getMemory().getPolicy().name().startsWith("ALLKEYS");
+        return EvictionPolicy.of(cluster.getSpec()).name().startsWith("ALLKEYS");
     }
 
     /** The part that the topology planner of the other modes works with. */

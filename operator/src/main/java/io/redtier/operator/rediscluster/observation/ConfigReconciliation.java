@@ -2,8 +2,10 @@ package io.redtier.operator.rediscluster.observation;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
+import io.redtier.crds.rediscluster.EvictionPolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
@@ -34,7 +36,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reconciles Redis' directives on running nodes; one object for each reconciliation. Not thread-safe. */
 public final class ConfigReconciliation {
@@ -97,6 +101,26 @@ public final class ConfigReconciliation {
     /** Returns the same comparison with directives that have already been read. */
     ConfigReconciliation with(ObservedNodeConfig read) {
         return new ConfigReconciliation(this, read);
+    }
+
+    /**
+     * Returns the eviction policy that pods start with. Without a ConfigMap, returns that of a running Redis node; empty for
+     * a new RedisCluster.
+     */
+    public Optional<String> evictionPolicy() {
+        return Stream.concat(Stream.of(inForce), new TreeMap<>(readings.all()).values().stream())
+                .flatMap(directives -> Stream.ofNullable(directives.get(RedisConf.EVICTION_POLICY)))
+                .findFirst();
+    }
+
+    /** Returns a blocked spec with {@code noeviction} if that is in effect, so that no plan treats the keys as dispensable. */
+    RedisCluster withKeysKept(RedisCluster blocked) {
+        if (!evictionPolicy().equals(Optional.of(EvictionPolicy.NOEVICTION.directiveValue()))) {
+            return blocked;
+        }
+        RedisCluster kept = Serialization.clone(blocked);
+        kept.getSpec().getMemory().setPolicy(EvictionPolicy.NOEVICTION);
+        return kept;
     }
 
     /** To be filled while the nodes are asked. */

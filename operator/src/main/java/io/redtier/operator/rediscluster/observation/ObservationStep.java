@@ -180,7 +180,8 @@ public final class ObservationStep {
             boolean needsCopies,
             Context<RedisCluster> context) {
         RedisCluster wanted = RetainedVolumes.of(cluster, context)
-                .withLastPrimary(error.isEmpty() ? cluster : AppliedTopology.inForce(cluster, context));
+                .withLastPrimary(
+                        error.isEmpty() ? cluster : config.withKeysKept(AppliedTopology.inForce(cluster, context)));
         ClusterPods pods = pods(wanted, context);
         ClusterObservation nodes = NodeQueries.observe(
                 wanted,

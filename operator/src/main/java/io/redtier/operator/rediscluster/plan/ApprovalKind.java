@@ -19,6 +19,8 @@ public enum ApprovalKind {
     RemoveUnreachablePods(Scope.TOPOLOGY),
     RestartWithoutCopy(Scope.GENERATION),
     LowerMaxMemory(Scope.GENERATION),
+    StartEviction(Scope.GENERATION),
+    EndEviction(Scope.GENERATION),
     ForkWithoutRoom(Scope.GENERATION),
     PersistWithoutRoom(Scope.OPERATION),
     RetryRollout(Scope.OPERATION),

@@ -129,7 +129,9 @@ public class ClusterMetrics {
 
     private static int reservePercent(RedisCluster cluster) {
         MemorySpec memory = cluster.getSpec().getMemory();
-        return memory.getPolicy() == EvictionPolicy.NOEVICTION ? MemoryReserve.percent(memory.getReservePercent()) : 0;
+        return EvictionPolicy.of(cluster.getSpec()) == EvictionPolicy.NOEVICTION
+                ? MemoryReserve.percent(memory.getReservePercent())
+                : 0;
     }
 
     static Tags tags(RedisCluster cluster) {

@@ -52,7 +52,8 @@ final class MigrationTarget implements AutoCloseable {
                     case Sentinel -> "replicas: 1\n";
                     case Cluster -> "shards: 3\nreplicas: 0\n";
                 }
-                + "memory: {maxMemory: " + megabytes + "Mi" + (evicts ? "" : ", policy: noeviction") + "}\n"
+                + "memory: {maxMemory: " + megabytes + "Mi"
+                + (evicts ? ", policy: allkeys-lru" : ", policy: noeviction") + "}\n"
                 + "resources: {limits: {memory: 256Mi}}\n"
                 + (setup.persistent() ? "persistence: {mode: AppendOnly, size: 200Mi, reclaimPolicy: Delete}\n" : "")
                 + "source: {externalRedis: legacy" + promote + "}\n";

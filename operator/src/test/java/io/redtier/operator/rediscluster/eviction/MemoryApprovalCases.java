@@ -32,6 +32,20 @@ public final class MemoryApprovalCases {
                 cluster, () -> new MemoryReduction(cluster, List.of(usage), List.of()).objection(OptionalLong::empty));
     }
 
+    public static ApprovalCase startEviction() {
+        RedisCluster cluster = Specs.sentinel();
+        cluster.getSpec().getMemory().setPolicy(null);
+        return ApprovalCase.ofError(cluster, () -> new EvictionChange(cluster, "noeviction")
+                .objectionToStart(OptionalLong.of(1), Optional.empty()));
+    }
+
+    public static ApprovalCase endEviction() {
+        RedisCluster cluster = Specs.persistent();
+        cluster.getSpec().getMemory().setPolicy(null);
+        return ApprovalCase.ofError(cluster, () -> new EvictionChange(cluster, "allkeys-lru")
+                .objectionToEnd(List.of(), List.of("shop-0"), Optional.empty()));
+    }
+
     public static ApprovalCase firstReplicas() {
         RedisCluster cluster = Specs.sentinel();
         ForkRoom room = new ForkRoom(new TreeMap<>(Map.of("shop-0", 1L << 30)));

@@ -83,6 +83,8 @@ class ApprovalsIT {
             case RestartWithEmptyVolume -> RolloutApprovalCases.deletedClaim();
             case RetryRollout -> RolloutApprovalCases.rolledBack();
             case LowerMaxMemory -> MemoryApprovalCases.lowerMaxMemory();
+            case StartEviction -> MemoryApprovalCases.startEviction();
+            case EndEviction -> MemoryApprovalCases.endEviction();
             case ForkWithoutRoom -> MemoryApprovalCases.firstReplicas();
             case PersistWithoutRoom -> MemoryApprovalCases.disabledFile();
             case RestoreWithEviction -> MemoryApprovalCases.largeBackup();
