@@ -87,6 +87,15 @@ expect_keys() {
   seen "$1 has all $2 keys"
 }
 
+of_pods() { k get pods --selector "redtier.io/cluster=$1,redtier.io/component=redis" --output "jsonpath={.items[*]$2}"; }
+
+# reported NAME FIELD: the field of INFO, for each Redis node.
+reported() {
+  # shellcheck disable=SC2016
+  k exec client -- env "REDISCLI_AUTH=$(secret_value "$1-auth" password)" \
+    sh -c 'for ip in $0; do redis-cli -h "$ip" INFO; done' "$(of_pods "$1" .status.podIP)" | tr -d '\r' | sed -n "s/^$2://p"
+}
+
 # start_writer NAME: writes a new key several times a second, each time on a new connection, and records those acknowledged.
 start_writer() {
   # shellcheck disable=SC2016
