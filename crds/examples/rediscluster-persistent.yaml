@@ -13,7 +13,6 @@ spec:
   replicas: 2
   memory:
     maxMemory: 1Gi
-    policy: noeviction
   persistence:
     mode: AppendOnly
     size: 10Gi # can be increased later if the StorageClass allows it

@@ -11,11 +11,9 @@ spec:
   replicas: 2
   memory:
     maxMemory: 64Mi
-    # Payments take a lock, and a lock that is evicted protects nothing.
-    policy: noeviction
     # When memory runs low, the operator deletes the least recently used cached values, and nothing else.
     evictCachedValues: true
-  # Jobs in queues, such as mails to be sent, outlive every restart.
+  # Jobs in queues, such as mails to be sent, outlive every restart. With AppendOnly, Redis evicts no lock or job either.
   persistence: {mode: AppendOnly, size: 1Gi, reclaimPolicy: Delete}
   resources:
     requests: {cpu: 50m, memory: 96Mi}

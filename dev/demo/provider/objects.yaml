@@ -16,7 +16,7 @@ spec:
   mode: Sentinel
   version: "7.0"
   replicas: 1
-  memory: {maxMemory: 64Mi, policy: noeviction, evictCachedValues: true}
+  memory: {maxMemory: 64Mi, evictCachedValues: true}
   persistence: {mode: AppendOnly, size: 1Gi, reclaimPolicy: Delete}
 ---
 apiVersion: redtier.io/v1

@@ -4,7 +4,7 @@ metadata: {name: shop, namespace: shop}
 spec:
   mode: Standalone
   version: "7.0"
-  memory: {maxMemory: 64Mi, policy: noeviction}
+  memory: {maxMemory: 64Mi}
   persistence: {mode: AppendOnly, size: 1Gi, reclaimPolicy: Delete}
 ---
 apiVersion: redtier.io/v1
