@@ -302,6 +302,8 @@ spec:
                           purgeOnOverflow, or set mode: Bypass'
                         rule: '!has(self.purgeOnOverflow) || !self.purgeOnOverflow
                           || self.mode != ''Fail'''
+                    onlyCopy:
+                      type: boolean
                     readFrom:
                       default: Primary
                       enum:
@@ -616,6 +618,24 @@ spec:
                       staleIfError
                     rule: '!has(self.staleIfError) || (self.strategy in [''CacheAside'',
                       ''WriteThrough''] && self.stampedeProtection.mode != ''Probabilistic'')'
+                  - fieldPath: .onRedisFailure
+                    message: onlyCopy conflicts with mode ServeStale and with purgeOnOverflow;
+                      remove onRedisFailure, or remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || (self.onRedisFailure.mode
+                      != ''ServeStale'' && (!has(self.onRedisFailure.purgeOnOverflow)
+                      || !self.onRedisFailure.purgeOnOverflow))'
+                  - fieldPath: .ttlJitterPercent
+                    message: onlyCopy keeps each value for its whole ttl; remove ttlJitterPercent,
+                      or remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || self.ttlJitterPercent
+                      in [0, 10]'
+                  - fieldPath: .onlyCopy
+                    message: http, staleIfError, strategy RefreshAhead and stampedeProtection.mode
+                      Probabilistic reload values from an origin; remove them, or
+                      remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || (!has(self.http)
+                      && !has(self.staleIfError) && self.strategy != ''RefreshAhead''
+                      && self.stampedeProtection.mode != ''Probabilistic'')'
                 maxProperties: 64
                 type: object
                 x-kubernetes-validations:
@@ -1918,7 +1938,8 @@ spec:
                           description: 'Bypass: values are loaded from the source
                             and not cached. ServeStale: values still in the near cache
                             are served, and other reads behave as in Bypass. Fail:
-                            the call fails. Default: Bypass.'
+                            the call fails. With onlyCopy, Bypass is treated as Fail.
+                            Default: Bypass.'
                           enum:
                           - Bypass
                           - Fail
@@ -1926,9 +1947,10 @@ spec:
                           type: string
                         purgeOnOverflow:
                           description: 'Whether the cache is purged after an outage
-                            in which more invalidations failed than an instance can
-                            remember. Otherwise, further invalidations are dropped.
-                            Caches with http are always purged. Default: false.'
+                            in which more of its invalidations failed than an instance
+                            can remember. Otherwise, further invalidations are dropped.
+                            Caches with http are always purged. Default: true, or
+                            false with onlyCopy, mode Fail or strategy WriteBehind.'
                           type: boolean
                         staleFor:
                           description: 'How long after nearCache.ttl a value is still
@@ -1960,6 +1982,13 @@ spec:
                           purgeOnOverflow, or set mode: Bypass'
                         rule: '!has(self.purgeOnOverflow) || !self.purgeOnOverflow
                           || self.mode != ''Fail'''
+                    onlyCopy:
+                      description: 'Set to true if the values cannot be loaded again,
+                        as with sessions. The operator then never evicts them, they
+                        get their whole ttl, and calls fail while Redis is unreachable.
+                        Requires a Redis with the eviction policy noeviction. Default:
+                        false.'
+                      type: boolean
                     readFrom:
                       default: Primary
                       description: 'Primary: reads go to the primary. PreferReplica:
@@ -2228,8 +2257,8 @@ spec:
                     ttlJitterPercent:
                       default: 10
                       description: 'Maximum percentage by which ttl is randomly shortened,
-                        so that values stored together do not expire together. Default:
-                        10.'
+                        so that values stored together do not expire together. With
+                        onlyCopy, 10 is treated as 0. Default: 10.'
                       maximum: 50.0
                       minimum: 0.0
                       type: integer
@@ -2294,9 +2323,10 @@ spec:
                         maxPending:
                           default: 100000
                           description: 'Number of pending changes at which further
-                            changes are rejected. Keys are divided into eight partitions,
-                            and each partition can hold an eighth of this number.
-                            Default: 100000.'
+                            changes are rejected. Dead letters beyond 10000 count
+                            as pending. Keys are divided into eight partitions, and
+                            each partition can hold an eighth of both numbers. Default:
+                            100000.'
                           maximum: 1.0E7
                           minimum: 1.0
                           type: integer
@@ -2370,6 +2400,24 @@ spec:
                       staleIfError
                     rule: '!has(self.staleIfError) || (self.strategy in [''CacheAside'',
                       ''WriteThrough''] && self.stampedeProtection.mode != ''Probabilistic'')'
+                  - fieldPath: .onRedisFailure
+                    message: onlyCopy conflicts with mode ServeStale and with purgeOnOverflow;
+                      remove onRedisFailure, or remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || (self.onRedisFailure.mode
+                      != ''ServeStale'' && (!has(self.onRedisFailure.purgeOnOverflow)
+                      || !self.onRedisFailure.purgeOnOverflow))'
+                  - fieldPath: .ttlJitterPercent
+                    message: onlyCopy keeps each value for its whole ttl; remove ttlJitterPercent,
+                      or remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || self.ttlJitterPercent
+                      in [0, 10]'
+                  - fieldPath: .onlyCopy
+                    message: http, staleIfError, strategy RefreshAhead and stampedeProtection.mode
+                      Probabilistic reload values from an origin; remove them, or
+                      remove onlyCopy
+                    rule: '!has(self.onlyCopy) || !self.onlyCopy || (!has(self.http)
+                      && !has(self.staleIfError) && self.strategy != ''RefreshAhead''
+                      && self.stampedeProtection.mode != ''Probabilistic'')'
                 description: 'Caches by name. Names are case-sensitive, and part of
                   the Redis key: <keyPrefix><cache>:{<key>}. Default: none.'
                 maxProperties: 64
@@ -2667,8 +2715,8 @@ spec:
                       type: integer
                     maxDeadLetters:
                       description: 'Number of dead letters that are kept. Above it,
-                        the oldest are deleted, which the status counts. Default:
-                        10000.'
+                        the oldest are deleted, which the status counts. The highest
+                        value keeps all dead letters. Default: 10000000.'
                       maximum: 1.0E7
                       minimum: 1.0
                       type: integer
@@ -2758,8 +2806,8 @@ spec:
                 description: 'Set to true to disable the caches of this policy without
                   restarting any pod. Every read then goes to the loader, or to the
                   app behind a sidecar. The caches start empty when suspend is set
-                  to false again. Locks, queues and write-behind flushes keep running.
-                  Default: false.'
+                  to false again. Locks, queues, write-behind flushes and caches with
+                  onlyCopy keep running. Default: false.'
                 type: boolean
               targetRefs:
                 description: The workloads that the policy applies to, in the namespace

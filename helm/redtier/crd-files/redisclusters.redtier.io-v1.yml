@@ -1194,7 +1194,6 @@ spec:
                     minimum: 1.0
                     type: integer
                   policy:
-                    default: allkeys-lru
                     enum:
                     - allkeys-lfu
                     - allkeys-lru
@@ -1214,12 +1213,6 @@ spec:
                 - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
                     (for example 40)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
-                - fieldPath: .evictCachedValues
-                  message: 'evictCachedValues requires policy: noeviction, because
-                    Redis evicts keys itself with any other policy; set policy: noeviction,
-                    or remove evictCachedValues'
-                  rule: '!has(self.evictCachedValues) || !self.evictCachedValues ||
-                    self.policy == ''noeviction'''
               mode:
                 enum:
                 - Cluster
@@ -2341,6 +2334,14 @@ spec:
                 || !has(self.resources) || !has(self.resources.limits) || !(''memory''
                 in self.resources.limits) || !isQuantity(string(self.resources.limits[''memory'']))
                 || quantity(string(self.memory.maxMemory)).isLessThan(quantity(string(self.resources.limits[''memory''])))'
+            - fieldPath: .memory.evictCachedValues
+              message: 'evictCachedValues requires policy: noeviction, because Redis
+                evicts keys itself with any other policy; set policy: noeviction,
+                or remove evictCachedValues'
+              rule: '!has(self.memory.evictCachedValues) || !self.memory.evictCachedValues
+                || (has(self.memory.policy) ? self.memory.policy == ''noeviction''
+                : has(self.persistence) && has(self.persistence.mode) && self.persistence.mode
+                == ''AppendOnly'')'
             - fieldPath: .monitoring.podMonitor
               message: 'a PodMonitor requires an exporter to scrape; also set spec.exporter:
                 {enabled: true}'
@@ -4384,7 +4385,7 @@ spec:
                       the reserve is reached, purged and least recently used values
                       first. The operator never deletes locks, counters, jobs or other
                       data. If true, explicit puts also obey the reserve. Requires
-                      policy: noeviction. Default: false.'
+                      the policy noeviction. Default: false.'
                     type: boolean
                   maxMemory:
                     anyOf:
@@ -4407,10 +4408,10 @@ spec:
                     minimum: 1.0
                     type: integer
                   policy:
-                    default: allkeys-lru
                     description: 'The eviction policy (maxmemory-policy) that Redis
-                      applies at the memory limit. Locks require noeviction. Default:
-                      allkeys-lru.'
+                      applies at the memory limit. Locks, queues and write-behind
+                      caches require noeviction. Default: noeviction if persistence.mode
+                      is AppendOnly, and otherwise allkeys-lru.'
                     enum:
                     - allkeys-lfu
                     - allkeys-lru
@@ -4434,12 +4435,6 @@ spec:
                 - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
                     (for example 40)
                   rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
-                - fieldPath: .evictCachedValues
-                  message: 'evictCachedValues requires policy: noeviction, because
-                    Redis evicts keys itself with any other policy; set policy: noeviction,
-                    or remove evictCachedValues'
-                  rule: '!has(self.evictCachedValues) || !self.evictCachedValues ||
-                    self.policy == ''noeviction'''
               mode:
                 description: 'Standalone: one Redis node without failover. Sentinel:
                   one primary with replicas and automatic failover. Cluster: keys
@@ -5924,6 +5919,14 @@ spec:
                 || !has(self.resources) || !has(self.resources.limits) || !(''memory''
                 in self.resources.limits) || !isQuantity(string(self.resources.limits[''memory'']))
                 || quantity(string(self.memory.maxMemory)).isLessThan(quantity(string(self.resources.limits[''memory''])))'
+            - fieldPath: .memory.evictCachedValues
+              message: 'evictCachedValues requires policy: noeviction, because Redis
+                evicts keys itself with any other policy; set policy: noeviction,
+                or remove evictCachedValues'
+              rule: '!has(self.memory.evictCachedValues) || !self.memory.evictCachedValues
+                || (has(self.memory.policy) ? self.memory.policy == ''noeviction''
+                : has(self.persistence) && has(self.persistence.mode) && self.persistence.mode
+                == ''AppendOnly'')'
             - fieldPath: .monitoring.podMonitor
               message: 'a PodMonitor requires an exporter to scrape; also set spec.exporter:
                 {enabled: true}'

@@ -162,8 +162,9 @@ public interface DeclaredCaches {
         Optional<Integer> writeBehindBatchSize();
 
         /**
-         * Number of pending changes at which further changes are rejected. Keys are divided into eight partitions, and
-         * each partition can hold an eighth of this number. Default: 100000.
+         * Number of pending changes at which further changes are rejected. Dead letters beyond 10000 count as pending.
+         * Keys are divided into eight partitions, and each partition can hold an eighth of both numbers. Default:
+         * 100000.
          */
         @WithName("write-behind.max-pending")
         Optional<Long> writeBehindMaxPending();

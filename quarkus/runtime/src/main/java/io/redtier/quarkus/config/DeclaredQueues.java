@@ -60,8 +60,8 @@ public interface DeclaredQueues {
         Optional<String> keepCompleted();
 
         /**
-         * Number of dead letters that are kept. Above it, the oldest are deleted, which the status counts. Default:
-         * 10000.
+         * Number of dead letters that are kept. Above it, the oldest are deleted, which the status counts. The highest
+         * value keeps all dead letters. Default: 10000000.
          */
         Optional<Integer> maxDeadLetters();
 
