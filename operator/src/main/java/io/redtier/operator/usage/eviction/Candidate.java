@@ -21,14 +21,18 @@ record Candidate(String key, EvictableCache cache, long idleSeconds, long seenAt
 
     /** Returns all purged values, followed by the least recently used ones up to a fifth of the sample. */
     static List<Candidate> victims(Collection<Candidate> sample, ToLongFunction<EvictableCache> purgedAt) {
-        // Reading the stamp would reset the idle time. A value that was last used before a purge is purged.
-        Predicate<Candidate> purged = one -> one.lastUsedAt() < purgedAt.applyAsLong(one.cache);
+        Predicate<Candidate> purged = one -> one.isPurged(purgedAt);
         int share = (sample.size() + SAMPLES_PER_VICTIM - 1) / SAMPLES_PER_VICTIM;
         return sample.stream()
                 .sorted(Comparator.comparing((Candidate one) -> !purged.test(one))
                         .thenComparingLong(Candidate::lastUsedAt))
                 .limit(Math.max(share, sample.stream().filter(purged).count()))
                 .toList();
+    }
+
+    /** Returns whether the value was last used before a purge. Reading its stamp would reset the idle time. */
+    boolean isPurged(ToLongFunction<EvictableCache> purgedAt) {
+        return lastUsedAt() < purgedAt.applyAsLong(cache);
     }
 
     byte[] name() {

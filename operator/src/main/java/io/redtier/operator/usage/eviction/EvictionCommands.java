@@ -2,6 +2,7 @@ package io.redtier.operator.usage.eviction;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.redtier.operator.usage.eviction.CacheSizes.Size;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.protocol.ClusterNode;
 import io.redtier.runtime.protocol.InfoReply;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
@@ -30,6 +32,8 @@ final class EvictionCommands {
 
     private static final byte[] SCRIPT = script();
     private static final byte[] IDLETIME = bytes("IDLETIME");
+    private static final byte[] USAGE = bytes("USAGE");
+    private static final int MEASURED_PER_CACHE = 20;
     private static final long MISSING = -2;
 
     private final Jedis redis;
@@ -95,10 +99,30 @@ final class EvictionCommands {
                 .orElse(""));
     }
 
-    /** Reads the idle times of the values among some keys, which leaves these times unchanged. */
-    List<Candidate> inspect(List<byte[]> scanned, ValueKeys values, long now) {
+    /** Estimates the size of each cache among some keys from a few of its values, and leaves idle times unchanged. */
+    Map<EvictableCache, Size> measure(List<byte[]> scanned, ValueKeys values) {
+        Map<EvictableCache, Integer> counts = new HashMap<>();
+        List<EvictableCache> measured = new ArrayList<>();
+        scanned.forEach(key -> values.cacheOf(key).ifPresent(cache -> {
+            if (counts.merge(cache, 1, Integer::sum) <= MEASURED_PER_CACHE) {
+                pipeline.sendCommand(Command.MEMORY, USAGE, key);
+                measured.add(cache);
+            }
+        }));
+        Map<EvictableCache, Long> bytes = new HashMap<>();
+        forEachNumber(measured, (cache, size) -> bytes.merge(cache, size, Long::sum));
+        Map<EvictableCache, Size> sizes = new HashMap<>();
+        bytes.forEach((cache, sum) -> {
+            int keys = counts.get(cache);
+            sizes.put(cache, new Size(keys, sum * keys / Math.min(keys, MEASURED_PER_CACHE)));
+        });
+        return sizes;
+    }
+
+    /** Reads the idle times of the values of the wanted caches among some keys, which leaves these times unchanged. */
+    List<Candidate> inspect(List<byte[]> scanned, ValueKeys values, Predicate<EvictableCache> wanted, long now) {
         List<Map.Entry<byte[], EvictableCache>> keys = new ArrayList<>();
-        scanned.forEach(key -> values.cacheOf(key).ifPresent(cache -> keys.add(Map.entry(key, cache))));
+        scanned.forEach(key -> values.cacheOf(key).filter(wanted).ifPresent(cache -> keys.add(Map.entry(key, cache))));
         keys.forEach(key -> pipeline.sendCommand(Command.OBJECT, IDLETIME, key.getKey()));
         List<Candidate> candidates = new ArrayList<>();
         forEachNumber(

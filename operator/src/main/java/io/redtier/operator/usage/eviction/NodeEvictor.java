@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.ScanParams;
@@ -16,7 +17,7 @@ import redis.clients.jedis.resps.ScanResult;
 
 /**
  * Evicts cached values from one primary, in short rounds. An endless scan supplies samples, and the coldest values of each
- * sample are deleted. Bound to one connection. Not thread-safe.
+ * sample are deleted. Small caches lose only purged values. Bound to one connection. Not thread-safe.
  */
 public final class NodeEvictor {
 
@@ -30,6 +31,7 @@ public final class NodeEvictor {
     private final EvictionCommands commands;
     private final EvictionScope scope;
     private final Map<EvictableCache, Long> purges;
+    private final SmallCaches smallCaches;
     private final Map<String, Candidate> sample = new LinkedHashMap<>();
     private final Deque<Candidate> victims = new ArrayDeque<>();
     private byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
@@ -50,6 +52,7 @@ public final class NodeEvictor {
     /** @param counter receives the numbers of commands that Redis runs for this evictor */
     NodeEvictor(Jedis redis, EvictionScope scope, Map<EvictableCache, Long> purges, LongConsumer counter) {
         this.commands = new EvictionCommands(redis, counter);
+        this.smallCaches = new SmallCaches(commands);
         this.scope = scope;
         this.purges = purges;
     }
@@ -98,6 +101,10 @@ public final class NodeEvictor {
         int scans = 0;
         boolean passEnded = false;
         while (inRound.bytes() < bytes) {
+            if (smallCaches.update(scope.keys(), headroom)) {
+                sample.values().removeIf(this::isSpared);
+                victims.removeIf(this::isSpared);
+            }
             if (!victims.isEmpty()) {
                 deleteBatch(bytes - inRound.bytes(), now);
             } else if (passEnded) {
@@ -114,18 +121,29 @@ public final class NodeEvictor {
 
     /** Adds the next keys to the sample, and returns whether they were the last of a pass. */
     private boolean scan(long now) {
-        ScanResult<byte[]> found = commands.scan(cursor, SAMPLE);
+        ScanResult<byte[]> found = commands.scan(cursor, smallCaches.scanCount(SAMPLE));
         cursor = found.getCursorAsBytes();
-        commands.inspect(found.getResult(), scope.keys(), now).forEach(one -> sample.put(one.key(), one));
+        Predicate<EvictableCache> mayLoseValues = cache -> !smallCaches.contains(cache) || purgedAt(cache) > 0;
+        commands.inspect(found.getResult(), scope.keys(), mayLoseValues, now).stream()
+                .filter(one -> !isSpared(one))
+                .forEach(one -> sample.put(one.key(), one));
         boolean ended = found.isCompleteIteration();
         // The few keys at the end of a pass may all be hot, so they join the next sample if there are more values.
         if (sample.size() >= SAMPLE || (ended && !selectedInPass)) {
-            victims.addAll(Candidate.victims(sample.values(), cache -> purges.getOrDefault(cache, 0L)));
+            victims.addAll(Candidate.victims(sample.values(), this::purgedAt));
             sample.clear();
             selectedInPass = true;
         }
         selectedInPass &= !ended;
         return ended;
+    }
+
+    private boolean isSpared(Candidate value) {
+        return smallCaches.contains(value.cache()) && !value.isPurged(this::purgedAt);
+    }
+
+    private long purgedAt(EvictableCache cache) {
+        return purges.getOrDefault(cache, 0L);
     }
 
     private void deleteBatch(long neededBytes, long now) {
@@ -135,6 +153,7 @@ public final class NodeEvictor {
         inRound = inRound.plus(deleted);
         inPass = inPass.plus(deleted);
         triedInPass = true;
+        smallCaches.freed(deleted.bytes());
         if (deleted.values() > 0) {
             bytesPerValue = deleted.bytes() / deleted.values();
             problem = null;
@@ -150,11 +169,17 @@ public final class NodeEvictor {
             // Soon only if the next pass is likely to help.
             return 100 * pass.bytes() >= headroom.excessBytes() ? Headroom.SHORTEST_PAUSE : Headroom.LONGEST_PAUSE;
         }
+        if (!tried && smallCaches.expire()) {
+            // The large caches have lost their values since they were measured.
+            return Headroom.LONGEST_PAUSE;
+        }
         if (!tried) {
             problem = "no evictable value is left";
             return STALLED_PAUSE;
         }
         if (pass.unidentified() > 0) {
+            // These keys may be all that makes a cache look large.
+            smallCaches.clear();
             problem = "keys that are named like cached values are kept, because they have other content or no TTL";
         }
         return Headroom.LONGEST_PAUSE;

@@ -74,6 +74,68 @@ class EvictionIT {
         assertThat(redis.keys("*")).allMatch(key -> redis.objectIdletime(key) >= 100);
     }
 
+    /** With 30,000 sessions, most samples of 100 keys have no page. */
+    @ParameterizedTest
+    @ValueSource(ints = {250, 30_000})
+    void aFloodOfPagesEvictsNothingOfASmallColdCache(int sessions) {
+        storeSessions(sessions);
+        NodeEvictor evictor = evictor();
+        storePages("first", 400);
+        long max = fillTo(0.85);
+
+        for (int flood = 0; flood < 10; flood++) {
+            storePages("flood" + flood, 40);
+            for (int round = 0; round < 3; round++) {
+                evictor.round();
+            }
+            assertThat(used()).isLessThan((long) (0.9 * max));
+        }
+
+        assertThat(scope.evicted).hasValueGreaterThan(350);
+        assertThat(redis.keys("shop:near:*")).hasSize(sessions);
+    }
+
+    @Test
+    void aColdCacheShrinksUntilItIsSmall() {
+        store("near:{", 600, 1000);
+        store("products:{first", 400, 0);
+        fillTo(0.85);
+        NodeEvictor evictor = evictor();
+
+        for (int flood = 0; flood < 30; flood++) {
+            store("products:{" + flood + "-", 30, 0);
+            evictor.round();
+        }
+
+        assertThat(redis.keys("shop:near:*")).hasSizeBetween(140, 230);
+    }
+
+    @Test
+    void aSmallCacheLosesItsPurgedValuesFirst() {
+        store("products:{", 900, 1000);
+        store("purged:{old", 50, 100);
+        store("purged:{new", 50, 10);
+        redis.set(KeySchema.generationCopyKey("shop:", "purged"), (System.currentTimeMillis() - 50_000) + "000");
+        fillTo(0.95);
+
+        evictor().round();
+
+        assertThat(redis.keys("*old*")).hasSizeLessThan(45);
+        assertThat(redis.keys("*new*")).hasSize(50);
+    }
+
+    @Test
+    void aSmallCacheIsEvictedIfTheLargeOneHasNoValues() {
+        IntStream.range(0, 20).forEach(i -> redis.set("shop:products:{without-ttl" + i + "}", VALUE));
+        store("near:{", 1, 100);
+        redis.configSet("maxmemory", "1");
+        NodeEvictor evictor = evictor();
+
+        IntStream.range(0, 3).forEach(round -> evictor.round());
+
+        assertThat(redis.keys("shop:near:*")).isEmpty();
+    }
+
     @Test
     void countsEveryCommandThatRedisRunsForIt() {
         store("products:{", 500, 1000);
@@ -292,6 +354,18 @@ class EvictionIT {
             redis.set(key, VALUE, new SetParams().px(HOUR));
             setIdle(key, idleSeconds);
         }
+    }
+
+    private void storeSessions(int count) {
+        redis.set("session", "{}");
+        redis.eval("local value = redis.call('DUMP', 'session') for i = 1, " + count
+                + " do redis.call('RESTORE', 'shop:near:{' .. i .. '}', 3600000, value, 'IDLETIME', 1000) end");
+    }
+
+    private void storePages(String name, int count) {
+        String page = '"' + "x".repeat(100_000) + '"';
+        IntStream.range(0, count)
+                .forEach(i -> redis.set("shop:products:{" + name + "-" + i + "}", page, new SetParams().px(HOUR)));
     }
 
     private void setIdle(String key, int seconds) {
