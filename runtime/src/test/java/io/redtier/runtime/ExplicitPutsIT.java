@@ -1,9 +1,12 @@
 package io.redtier.runtime;
 
 import static io.redtier.runtime.testing.MemoryFaults.reachReserve;
+import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.proxy.CacheLease;
+import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.MemoryFaults;
 import io.redtier.runtime.testing.OneRedis;
@@ -74,6 +77,21 @@ class ExplicitPutsIT {
                 }
             }
         }
+    }
+
+    @Test
+    void anInstanceReportsPutsOnlyUntilItsFirstLoad() {
+        try (Redtier redtier = Instances.withProducts(REDIS.server(), policy("Json"))) {
+            Cache<Session> cache = redtier.cache("products", Session.class);
+            cache.put("ann", OLD);
+            eventually().until(this::reportsPutsOnly);
+            cache.get("bob", key -> OLD);
+            eventually().until(() -> !reportsPutsOnly());
+        }
+    }
+
+    private boolean reportsPutsOnly() {
+        return redis.hvals(KeySchema.reportsKey(Documents.WORKLOAD)).toString().contains("\"putsOnly\":true");
     }
 
     @Test

@@ -116,7 +116,8 @@ class PolicyChangeIT {
                                 && report.caches()
                                         .equals(Map.of(
                                                 "products",
-                                                new CacheCounts(1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0))));
+                                                new CacheCounts(
+                                                        1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false))));
             }
             assertThat(redis.hgetAll(KeySchema.reportsKey(WORKLOAD))).isEmpty();
             assertThat(redis.zcard(KeySchema.instancesKey(WORKLOAD))).isZero();

@@ -81,6 +81,9 @@ public interface EventReasons {
         EventReason CACHES_EMPTIED = normal(
                 "CachesEmptied",
                 "Caches were purged as requested with `redtier.io/empty`, or after an automatic recovery.");
+        EventReason PUT_VALUES_EVICTED = warning(
+                "PutValuesEvicted",
+                "The operator evicted values of a cache that has puts and no loads. If they are the only copy, set `onlyCopy: true`.");
         EventReason QUOTA_RESET =
                 normal("QuotaReset", "The usage of a subject was reset as requested with `redtier.io/quota`.");
         EventReason DEAD_LETTERS_RETRIED =

@@ -119,6 +119,7 @@ public class PolicyReconciliation {
                 .toList();
         reporter.changed(
                 object, policy.id(), warnings, before == null ? null : before.getConditions(), status.getConditions());
+        usage.evictedPuts(policy, targets).forEach(cache -> reporter.putValuesEvicted(object, cache));
         if (emptied.isNew()) {
             reporter.purged(
                     object,

@@ -101,7 +101,7 @@ class EnforcedMockTest {
                 document.generation(),
                 document.revision(),
                 null,
-                Map.of("products", new CacheCounts(0, 50, 10, 0, 0, Map.of(), Map.of(), 4, 15, 25, 0, 7)),
+                Map.of("products", new CacheCounts(0, 50, 10, 0, 0, Map.of(), Map.of(), 4, 15, 25, 0, 7, false)),
                 Map.of(),
                 Set.of(),
                 List.of(),
@@ -245,7 +245,7 @@ class EnforcedMockTest {
                 document.generation(),
                 document.revision(),
                 error,
-                Map.of("products", new CacheCounts(9, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0)),
+                Map.of("products", new CacheCounts(9, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false)),
                 Map.of());
         return report.write();
     }

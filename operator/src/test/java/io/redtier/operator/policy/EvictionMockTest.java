@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.protocol.InfoReply;
@@ -24,6 +25,9 @@ class EvictionMockTest {
     private static final String RECORD = "redtier:protected-caches";
     private static final String FAIL = "{ttl: 1h, onRedisFailure: {mode: Fail}}";
     private static final String BYPASS = "{ttl: 1h}";
+    private static final CacheCounts IDLE = new CacheCounts(0, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false);
+    private static final CacheCounts PUTS = new CacheCounts(0, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, true);
+    private static final CacheCounts LOADS = new CacheCounts(0, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false);
 
     private final PolicyWorld world;
     private final Jedis redis;
@@ -60,6 +64,40 @@ class EvictionMockTest {
         world.eventually(
                 "the status counts",
                 () -> assertThat(String.valueOf(policy().get().getStatus())).contains("evictedValues=1"));
+    }
+
+    @Test
+    void warnsOfEvictionOnlyFromACacheWithPutsAndNoLoads() {
+        PolicyDocument document = start("evict-puts", "sessions: {}, idle: {}, reloaded: {}, empty: {}");
+        report(document, "writer", Map.of("sessions", PUTS, "reloaded", PUTS, "empty", PUTS, "idle", IDLE));
+        report(document, "reader", Map.of("reloaded", LOADS));
+        Stream.of("sessions", "idle", "reloaded")
+                .forEach(cache -> redis.set(key(cache), "{}", new SetParams().ex(3600)));
+
+        assertKeeps();
+        world.eventually("all values are evicted", () -> assertThat(redis.keys(namespace + ":*:{1}"))
+                .isEmpty());
+
+        world.eventually("a Warning names the field", () -> assertThat(world.client()
+                        .v1()
+                        .events()
+                        .inNamespace(namespace)
+                        .list()
+                        .getItems())
+                .filteredOn(event -> event.getReason().equals("PutValuesEvicted"))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.getType()).isEqualTo("Warning");
+                    assertThat(event.getMessage()).contains("spec.caches.sessions.onlyCopy: true");
+                }));
+    }
+
+    private void report(PolicyDocument document, String instance, Map<String, CacheCounts> caches) {
+        redis.hset(
+                KeySchema.reportsKey(document.workload()),
+                instance,
+                CurrentReports.of(instance, document.generation(), document.revision(), null, caches, Map.of())
+                        .write());
     }
 
     @Test

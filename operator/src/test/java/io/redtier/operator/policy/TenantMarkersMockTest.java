@@ -118,7 +118,8 @@ class TenantMarkersMockTest {
                 """);
         world.condition(OWNER, "policy-" + MARKER, "Accepted", "Accepted");
         PolicyDocument document = world.published(OWNER);
-        CacheCounts counts = new CacheCounts(5, 4, 4, 0, 0, Map.of(), Map.of("hot-" + MARKER, 9L), 0, 0, 0, 0, 0);
+        CacheCounts counts =
+                new CacheCounts(5, 4, 4, 0, 0, Map.of(), Map.of("hot-" + MARKER, 9L), 0, 0, 0, 0, 0, false);
         try (Jedis redis = world.redis().connect()) {
             redis.hset(
                     KeySchema.reportsKey(document.workload()),

@@ -45,7 +45,7 @@ class UsageMockTest {
         PolicyDocument document = world.published(namespace);
         world.objects().cachePolicy(namespace, "curious", REDIS, "used:products:", "caches: {other: {ttl: 1h}}");
         world.condition(namespace, "curious", "Accepted", "Conflicted");
-        CacheCounts counts = new CacheCounts(5, 4, 4, 0, 0, Map.of(), Map.of("hot\n", 9L), 0, 0, 0, 0, 0);
+        CacheCounts counts = new CacheCounts(5, 4, 4, 0, 0, Map.of(), Map.of("hot\n", 9L), 0, 0, 0, 0, 0, false);
         InstanceReport report = CurrentReports.of(
                 "a", document.generation(), document.revision(), null, Map.of("products", counts), Map.of());
         try (Jedis redis = world.redis().connect()) {

@@ -24,6 +24,7 @@ final class CacheMeters {
     private final NearHits.Count nearHits;
     private final MeterRegistry registry;
     private final Timer loads;
+    private final Counter puts;
     private final String cache;
     private final NotCachedReasons reasons;
     private final boolean countsHits;
@@ -37,6 +38,7 @@ final class CacheMeters {
         this.reasons = reasons;
         this.countsHits = countsHits;
         loads = registry.timer("redtier.cache.loads", "cache", cache);
+        puts = registry.counter("redtier.cache.puts", "cache", cache);
         for (Event event : EnumSet.complementOf(EnumSet.of(Event.NEAR_HIT))) {
             counters.put(
                     event,
@@ -146,6 +148,11 @@ final class CacheMeters {
         loads.record(nanos, TimeUnit.NANOSECONDS);
         lastLoadMillis = (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
         return lastLoadMillis;
+    }
+
+    /** Counts an explicit put, whether or not Redis stores its value. */
+    void put() {
+        puts.increment();
     }
 
     /** Duration of the last load; 0 before the first. */

@@ -68,6 +68,9 @@ final class ValueWrite {
         this.allowance =
                 invalidates() || reservePercent == 0 ? null : store.redis().allowance(store.valueKey());
         this.ticket = allowance == null ? EXEMPT : allowance.take(size(), System.nanoTime());
+        if (kind == Kind.PUT && !invalidates()) {
+            cache.meters().put();
+        }
     }
 
     /** Returns the write of an explicit put. */

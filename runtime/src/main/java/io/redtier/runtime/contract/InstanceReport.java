@@ -87,6 +87,7 @@ public record InstanceReport(
      * @param rejectedLoads reads that the {@link LoadLimit} kept from loading
      * @param staleReads hits that got a stale value
      * @param skippedValues values that were not stored, for lack of memory or because of a budget
+     * @param putsOnly whether an instance has put values since its start, but has loaded none
      */
     public record CacheCounts(
             long hits,
@@ -100,7 +101,8 @@ public record InstanceReport(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long sharedLoads,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long rejectedLoads,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long staleReads,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long skippedValues) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long skippedValues,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean putsOnly) {
 
         public CacheCounts {
             withheldBy = withheldBy == null ? Map.of() : Map.copyOf(withheldBy);
@@ -121,7 +123,8 @@ public record InstanceReport(
                     sharedLoads + other.sharedLoads,
                     rejectedLoads + other.rejectedLoads,
                     staleReads + other.staleReads,
-                    skippedValues + other.skippedValues);
+                    skippedValues + other.skippedValues,
+                    putsOnly || other.putsOnly);
         }
     }
 

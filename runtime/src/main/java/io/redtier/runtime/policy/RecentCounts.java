@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Measurement;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Meter.Type;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import io.redtier.runtime.contract.InstanceReport.LimitCounts;
 import java.time.Duration;
@@ -62,10 +63,22 @@ public final class RecentCounts {
 
     /** Returns the hits of a cache since the instance started. */
     long totalHits(String cache) {
-        return Math.round(
-                registry.find("redtier.cache.calls").tag("cache", cache).tag("result", HITS::contains).meters().stream()
-                        .mapToDouble(meter -> meter.measure().iterator().next().getValue())
-                        .sum());
+        return total(registry.find("redtier.cache.calls").tag("cache", cache).tag("result", HITS::contains));
+    }
+
+    /** Counts since the start, because any cache can have a minute without loads. */
+    private boolean hasPutsOnly(String cache) {
+        return total(registry.find("redtier.cache.puts").tag("cache", cache)) > 0
+                && total(registry.find("redtier.cache.calls")
+                                .tag("cache", cache)
+                                .tag("result", "load"))
+                        == 0;
+    }
+
+    private static long total(Search counters) {
+        return Math.round(counters.meters().stream()
+                .mapToDouble(meter -> meter.measure().iterator().next().getValue())
+                .sum());
     }
 
     /** By name. */
@@ -87,7 +100,8 @@ public final class RecentCounts {
                             result.equals("shared") ? gain : 0,
                             result.equals("rejected") ? gain : 0,
                             result.equals("stale") ? gain : 0,
-                            SKIPPED.contains(result) ? gain : 0),
+                            SKIPPED.contains(result) ? gain : 0,
+                            false),
                     CacheCounts::plus);
         });
         // Loads of a refresh follow no miss; a refresh under way is not counted yet.
@@ -103,7 +117,8 @@ public final class RecentCounts {
                 counts.sharedLoads(),
                 counts.rejectedLoads(),
                 counts.staleReads(),
-                counts.skippedValues()));
+                counts.skippedValues(),
+                hasPutsOnly(name)));
         return caches;
     }
 

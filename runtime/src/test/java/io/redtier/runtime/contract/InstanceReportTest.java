@@ -16,13 +16,13 @@ class InstanceReportTest {
                  "caches": {"pages": {"hits": 1, "misses": 2, "loads": 3, "stampedesAverted": 4}}}
                 """).orElseThrow();
         assertThat(earlier.caches())
-                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0));
+                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false));
         InstanceReport later = InstanceReport.read("""
                 {"instance": "a", "generation": 1, "revision": "r",
                  "caches": {"pages": {"hits": 1, "misses": 2, "loads": 3, "stampedesAverted": 4, "withheld": 5, "x": 6}}}
                 """).orElseThrow();
         assertThat(later.caches())
-                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 5, Map.of(), Map.of(), 0, 0, 0, 0, 0));
+                .containsEntry("pages", new CacheCounts(1, 2, 3, 4, 5, Map.of(), Map.of(), 0, 0, 0, 0, 0, false));
         assertThat(InstanceReport.read(later.write())).contains(later);
     }
 

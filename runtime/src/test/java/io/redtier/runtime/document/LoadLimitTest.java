@@ -47,7 +47,7 @@ class LoadLimitTest {
                  "caches":{"products":{"hits":1,"misses":2,"loads":2,"stampedesAverted":0,"withheld":0}}}""";
         InstanceReport report = InstanceReport.read(old).orElseThrow();
         assertThat(report.caches().get("products"))
-                .isEqualTo(new InstanceReport.CacheCounts(1, 2, 2, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0));
+                .isEqualTo(new InstanceReport.CacheCounts(1, 2, 2, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false));
         assertThat(report.write()).doesNotContain("loadsInFlight", "sharedLoads", "rejectedLoads");
     }
 }

@@ -56,6 +56,6 @@ class HotKeysTest {
                 {"instance":"a","revision":"r","caches":{"c":{"hits":1,"misses":2,"loads":2,"stampedesAverted":0}}}""";
 
         assertThat(InstanceReport.read(earlier).orElseThrow().caches())
-                .isEqualTo(Map.of("c", new CacheCounts(1, 2, 2, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0)));
+                .isEqualTo(Map.of("c", new CacheCounts(1, 2, 2, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false)));
     }
 }

@@ -23,7 +23,7 @@ class RecentCountsTest {
     void staleReadsAlsoCountAsHits() {
         count("redtier.cache.calls", "cache", "products", "stale", 3);
         assertThat(counts.caches())
-                .containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 3, 0));
+                .containsEntry("products", new CacheCounts(3, 0, 0, 0, 0, Map.of(), Map.of(), 0, 0, 0, 3, 0, false));
     }
 
     @Test
@@ -76,9 +76,9 @@ class RecentCountsTest {
         assertThat(counts.caches())
                 .isEqualTo(Map.of(
                         "products",
-                        new CacheCounts(9, 1, 3, 2, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0),
+                        new CacheCounts(9, 1, 3, 2, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false),
                         "feeds",
-                        new CacheCounts(0, 4, 0, 0, 6, Map.of(), Map.of(), 0, 0, 0, 0, 0)));
+                        new CacheCounts(0, 4, 0, 0, 6, Map.of(), Map.of(), 0, 0, 0, 0, 0, false)));
         assertThat(counts.limits())
                 .isEqualTo(Map.of(
                         "per-user",

@@ -284,6 +284,15 @@ public class PolicyReporter {
         events.record(policy, PolicyEvent.CACHES_EMPTIED, "purged " + Listing.names(caches) + ", " + cause);
     }
 
+    /** Records that the operator has evicted values that may have been the only copy. */
+    public void putValuesEvicted(HasMetadata policy, String cache) {
+        events.record(
+                policy,
+                PolicyEvent.PUT_VALUES_EVICTED,
+                "the operator evicted values of the cache " + cache + ", which has puts and no loads; if these values"
+                        + " exist nowhere else, as sessions do, set spec.caches." + cache + ".onlyCopy: true");
+    }
+
     /** Records a reset. The subject is named only if the policy allows subjects in its status. */
     public void quotaReset(HasMetadata object, Policy policy, QuotaRequest request) {
         LimitEntry limit = policy.part().limits().get(request.limit());

@@ -8,16 +8,19 @@ import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.crds.usage.PolicyUsageStatus;
 import io.redtier.operator.policy.model.ClusterObject;
+import io.redtier.operator.policy.model.PublishResult;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.usage.Budgets;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.LatestUsage;
 import io.redtier.operator.usage.PolicyUsageStatuses;
+import io.redtier.runtime.contract.InstanceReport.CacheCounts;
 import io.redtier.runtime.document.values.Sizes;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Supplies the usage and the budget condition for the status of a policy. Thread-safe. */
 @ApplicationScoped
@@ -62,6 +65,30 @@ public class PolicyUsage {
         }
         return before.filter(shown -> !latest.isExcluded(cluster.object()))
                 .map(shown -> PolicyUsageStatuses.carriedOver(shown, keyNames));
+    }
+
+    /** Returns the caches of a policy that have puts and no loads, and have lost values to eviction in the last minute. */
+    public List<String> evictedPuts(Policy policy, List<PublishResult> targets) {
+        return policy.clusters().stream()
+                .flatMap(id -> watch.cluster(id).stream())
+                .flatMap(cluster -> latest.eviction(cluster.object()).evictedValues().entrySet().stream())
+                .filter(evicted -> evicted.getValue() > 0
+                        && PolicyOwners.name(policy.id())
+                                .equals(evicted.getKey().policy()))
+                .map(evicted -> evicted.getKey().name())
+                .filter(cache -> hasPutsOnly(cache, targets))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static boolean hasPutsOnly(String cache, List<PublishResult> targets) {
+        List<CacheCounts> counts = targets.stream()
+                .flatMap(target -> target.instances().reports().stream())
+                .flatMap(report -> Stream.ofNullable(report.caches().get(cache)))
+                .toList();
+        return counts.stream().anyMatch(CacheCounts::putsOnly)
+                && counts.stream().allMatch(one -> one.loads() == 0);
     }
 
     /** Returns the condition of a policy whose caches store no new values. */

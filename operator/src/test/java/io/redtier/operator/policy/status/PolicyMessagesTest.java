@@ -132,7 +132,7 @@ class PolicyMessagesTest {
                 generation,
                 revision,
                 null,
-                Map.of(names.entry(), new CacheCounts(1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0)),
+                Map.of(names.entry(), new CacheCounts(1, 1, 1, 0, 0, Map.of(), Map.of(), 0, 0, 0, 0, 0, false)),
                 Map.of());
         Instances complete = new Instances(List.of(runs), List.of());
         Instances silent = new Instances(List.of(runs), List.of("catalog-7d9f8b-a1b2c"));

@@ -160,7 +160,8 @@ public class RecentActivityTest {
     @Test
     void masksReportedAndStoredHotKeys() {
         Policy caches = policy(new PolicyId(PolicyKind.CACHE, "shop", "limits"), true);
-        CacheCounts counts = new CacheCounts(9, 0, 0, 0, 0, Map.of(), Map.of("/a?token=hunter2", 9L), 0, 0, 0, 0, 0);
+        CacheCounts counts =
+                new CacheCounts(9, 0, 0, 0, 0, Map.of(), Map.of("/a?token=hunter2", 9L), 0, 0, 0, 0, 0, false);
         InstanceReport report = CurrentReports.of("a", 3, DOCUMENT.revision(), null, Map.of("pages", counts), Map.of());
 
         PolicyStatus stored = show(caches, null, NOW, report);

@@ -64,9 +64,9 @@ class WithheldResponsesTest {
                 null,
                 Map.of(
                         "pages",
-                        new CacheCounts(0, requests, 0, 0, 0, withheldBy, Map.of(), 0, 0, 0, 0, 0),
+                        new CacheCounts(0, requests, 0, 0, 0, withheldBy, Map.of(), 0, 0, 0, 0, 0, false),
                         "products",
-                        new CacheCounts(1, 1, 1, 0, 5, Map.of("cookie", 5L), Map.of(), 0, 0, 0, 0, 0)),
+                        new CacheCounts(1, 1, 1, 0, 5, Map.of("cookie", 5L), Map.of(), 0, 0, 0, 0, 0, false)),
                 Map.of(),
                 Set.of(),
                 List.of(),
