@@ -34,6 +34,7 @@
 --
 -- Given back is what was counted and nothing else, so that what did take place stays counted: F while that window runs,
 -- C while its window tells something, L that very entry, which takes a step for each that came later.
+-- luacheck: read globals enter_margin write_with_margin
 local call, floor, ceil, max, read, write = redis.call, math.floor, math.ceil, math.max, struct.unpack, struct.pack
 local mode, limits, allowed = ARGV[1], #KEYS, 1
 local apart = mode == 'n'
@@ -52,8 +53,8 @@ local length, entry, search
 local times, fit, alien = 1, 0, false
 -- Where a request to be given back was counted, and whether something was given back.
 local counted, changed
--- The error of a full Redis, and whether a limit has a counter. Permits begin with a write that needs no memory, after which
--- Redis would accept any number of new counters.
+-- The error of a Redis beyond its margin, and whether a limit has a counter. Permits begin with a write that needs no memory,
+-- after which Redis would accept any number of new counters.
 local full, grows
 local states = limits > 1 and not apart and {}
 local replies = limits > 1 and {}
@@ -90,7 +91,7 @@ for step = 1, 2 * limits do
       grows = true
     elseif states and mode == '1' and not full then
       local probe = redis.pcall('ZADD', key, 'XX', 'CH', 0, '')
-      full = type(probe) == 'table' and probe
+      full = type(probe) == 'table' and not enter_margin(probe, key) and probe
     end
     local state = ask(kind == 'L' and 'LLEN' or kind == 'P' and 'ZCARD' or 'GET', key)
     if apart then
@@ -264,7 +265,7 @@ for step = 1, 2 * limits do
           now = now - ahead
           for index = 0, length - 1 do
             local seen, total, own = entry(index)
-            call('LSET', key, index, write('>ddd', seen - ahead, total, own))
+            write_with_margin('LSET', key, index, write('>ddd', seen - ahead, total, own))
           end
         elseif ahead > window and counts then
           -- One entry for all: to move so many would hold the server up.
@@ -350,7 +351,7 @@ for step = 1, 2 * limits do
       local ttl = max(1, ceil(reset * tick / 1000))
       if kind == 'L' then
         for sum = cost, change, cost do
-          call('RPUSH', key, write('>ddd', now, stamp + sum, cost))
+          write_with_margin('RPUSH', key, write('>ddd', now, stamp + sum, cost))
         end
         -- After RPUSH, because a full Redis checks only the first write.
         if first > 0 then
@@ -381,9 +382,9 @@ for step = 1, 2 * limits do
         end
         if kept then
           -- In its place, which costs less than to put another there.
-          call('SETRANGE', key, '0', state)
+          write_with_margin('SETRANGE', key, '0', state)
         else
-          call('SET', key, state, 'PX', ttl)
+          write_with_margin('SET', key, state, 'PX', ttl)
         end
       end
     end

@@ -9,7 +9,7 @@
 -- Reply with c, that of limits.lua; otherwise 0
 -- A record has the cost and the place as big-endian doubles. "r" leaves an empty record, which cancels a delayed "c" or "f".
 -- Only r and k are safe to repeat.
--- luacheck: read globals limits
+-- luacheck: read globals limits write_with_margin
 local LONGEST_RECORD_MS, EMPTY_RECORD_MS = 3600000, 300000
 local n = tonumber(ARGV[1])
 local counted, mode = {}, nil
@@ -30,7 +30,7 @@ for i = n + 1, #KEYS do
       if record then
         limits({KEYS[counter]}, {'-1', string.sub(limit, 1, 34) .. record .. string.sub(limit, 51)})
       end
-      redis.pcall('SET', key, '', 'PX', EMPTY_RECORD_MS)
+      pcall(write_with_margin, 'SET', key, '', 'PX', EMPTY_RECORD_MS)
     end
   end
 end
@@ -43,7 +43,7 @@ for counter, key in pairs(counted) do
   if mode == '1' and allowed == 1 and within == 1 then
     -- After the reset, a bucket has regained the tokens, and a refund would return those of later requests.
     local ttl = math.max(1, math.min(LONGEST_RECORD_MS, math.floor(reset / 1000)))
-    redis.call('SET', key, string.sub(ARGV[counter + 1], 35, 42) .. struct.pack('>d', place), 'PX', ttl)
+    write_with_margin('SET', key, string.sub(ARGV[counter + 1], 35, 42) .. struct.pack('>d', place), 'PX', ttl)
   end
 end
 return reply

@@ -9,6 +9,7 @@
 -- The lock holds the owner, with fencing ":" and its token.
 -- Reply token: taken (0 without fencing); a number costs Redis less than a table | {ms until the present lease ends}
 -- Safe to repeat: an owner that asks again keeps its lock and gets a new token.
+-- luacheck: read globals write_with_margin
 local held, floor, counter
 if KEYS[2] then
   held, floor, counter = unpack(redis.call('MGET', KEYS[1], KEYS[2], KEYS[3]))
@@ -25,7 +26,7 @@ if held then
   end
 end
 if not KEYS[2] then
-  redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+  write_with_margin('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
   return 0
 end
 local time = redis.call('TIME')
@@ -33,7 +34,7 @@ local now = time[1] * 1000000 + time[2]
 local highest = math.max(tonumber(floor or 0), tonumber(counter or 0), tonumber(ARGV[4]))
 local token = math.max(highest + 16, now)
 local text = string.format('%.0f', token)
-redis.call('SET', KEYS[2], text, 'PX', ARGV[3])
+write_with_margin('SET', KEYS[2], text, 'PX', ARGV[3])
 if counter or token > now then
   -- Until the clock is past the token, and no sooner than it would have ended.
   local ttl = math.max(redis.call('PTTL', KEYS[3]), math.ceil((token - now) / 1000) + 1000)

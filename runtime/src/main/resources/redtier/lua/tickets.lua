@@ -5,11 +5,12 @@
 -- ARGV then two per limit: the subject, and the receipt to issue, which may be empty
 -- Reply one string per limit: "1" issued, or "1" and the receipt if redeemed | "2" for another subject | "0" no ticket
 -- A receipt is returned only with its ticket: without the ticket, the request may have been served.
+-- luacheck: read globals write_with_margin
 local mode, results = ARGV[1], {}
 for i = 1, #KEYS, 2 do
   local result = '1'
   if mode ~= '0' and mode ~= '-1' then
-    redis.call('SET', KEYS[i], ARGV[i + 1], 'PX', mode)
+    write_with_margin('SET', KEYS[i], ARGV[i + 1], 'PX', mode)
     if ARGV[i + 2] ~= '' then
       redis.call('SET', KEYS[i + 1], ARGV[i + 2], 'PX', mode)
     end

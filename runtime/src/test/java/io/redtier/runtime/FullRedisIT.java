@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;
+import io.redtier.runtime.testing.LuaSources;
 import io.redtier.runtime.testing.OneRedis;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,13 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/** At {@code maxmemory}, nothing is added, while invalidations, renewals and releases work. */
+/** Far above {@code maxmemory}, nothing is added or grows, while invalidations, renewals and releases work. */
 @Timeout(300)
 class FullRedisIT {
     private static final String VALUE = "catalog:products:{42}";
     private static final String FAIL = ", \"onRedisFailure\": {\"mode\": \"Fail\"}";
     private static final Product OLD = new Product("old");
-    private static final Product NEW = new Product("new");
+    private static final Product NEW = new Product("new".repeat(100));
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -135,15 +133,10 @@ class FullRedisIT {
             permits       | 'ZADD', 'a', 1, '7'                    | a   | 7 90000
             instances     | 'ZADD', 'a', redis.call('TIME')[1] .. '000', 'me' | a b | me 90000 {} id
             """, quoteCharacter = '`')
-    void renewalsAndReleasesWork(String script, String command, String keys, String arguments) throws IOException {
+    void renewalsAndReleasesWork(String script, String command, String keys, String arguments) {
         redis.eval("redis.call(" + command + ")");
         limit(redis, 1);
-        try (InputStream source = Redtier.class.getResourceAsStream("/redtier/lua/" + script + ".lua")) {
-            redis.eval(
-                    new String(source.readAllBytes(), StandardCharsets.UTF_8),
-                    List.of(keys.split(" ")),
-                    List.of(arguments.split(" ")));
-        }
+        redis.eval(LuaSources.of(script), List.of(keys.split(" ")), List.of(arguments.split(" ")));
         assertThat(redis.pttl("a")).isBetween(1L, 90_000L);
     }
 

@@ -72,11 +72,12 @@ class LocalApiFullRedisIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", CHOSEN})
-    void atMaxmemoryAPutWithoutALeaseGets503(String property) throws IOException {
+    void atMaxmemoryOnlyAPutOfANewOrLargerValueGets503(String property) throws IOException {
         startAtTheReserve(property);
         MemoryFaults.limit(redis, 1);
+        assertThat(stored("ann")).isEqualTo("true");
         for (String key : new String[] {"ann", "bob"}) {
-            ApiWorld.Reply reply = world.call("PUT", KEYS + key, "2");
+            ApiWorld.Reply reply = world.call("PUT", KEYS + key, '"' + "x".repeat(300) + '"');
             assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.get("detail")).contains("maxmemory");
         }

@@ -3,13 +3,16 @@ package io.redtier.operator.policy;
 import static io.redtier.testredis.Waits.LIMIT;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.WorkloadUser;
 import io.redtier.operator.connection.Transport;
 import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.redis.LuaCall;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.runtime.document.Workload;
+import io.redtier.runtime.protocol.InfoReply;
 import io.redtier.testredis.RedisProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +63,24 @@ class WorkloadRightsIT {
                     user);
             try (Jedis jedis = as(server, user)) {
                 Isolation.assertHolds(jedis, CATALOG);
+            }
+        }
+    }
+
+    @Test
+    void aWorkloadTakesALockWithinTheMarginOfAFullRedis() {
+        AclUser user = user("catalog:");
+        try (RedisProcess server = RedisProcess.withPassword(directory, PASSWORD);
+                Jedis admin = server.connect()) {
+            admin.aclSetUser(user.name(), user.definition().toArray(String[]::new));
+            admin.setrange("ballast", 60 << 20, "x");
+            admin.configSet(
+                    "maxmemory",
+                    Long.toString(InfoReply.parse(admin.info("memory")).usedBytes() * 100 / 102));
+            try (Jedis jedis = as(server, user)) {
+                assertThatThrownBy(() -> jedis.set("catalog:value", "x")).hasMessageStartingWith("OOM");
+                jedis.eval(LuaCall.library("memory", "lock_acquire"), 1, "catalog:lock", "me", "600000");
+                assertThat(jedis.get("catalog:lock")).isEqualTo("me");
             }
         }
     }

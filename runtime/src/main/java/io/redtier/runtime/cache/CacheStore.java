@@ -47,7 +47,7 @@ record CacheStore(
         boolean outdated,
         byte[] staleHead) {
     static final Script LEASE = Script.load("cache_lease");
-    static final Script STORE = Script.load("cache_room", "cache_store");
+    static final Script STORE = Script.load("memory", "cache_room", "cache_store");
     static final Script INVALIDATE = Script.load("cache_invalidate");
     static final Script RELEASE = Script.load("compare_and_delete");
     static final Script EXPLAIN = Script.load("cache_explain");
@@ -58,7 +58,7 @@ record CacheStore(
     static final Script JOIN = Script.load("cache_join");
     private static final Script HASH_SIZE = Script.load("cache_hash_size");
     private static final Script HOLD = Script.load("cache_hold");
-    static final Script WRITTEN = Script.load("cache_room", "cache_written");
+    static final Script WRITTEN = Script.load("memory", "cache_room", "cache_written");
     private static final Script UNBLOCK = Script.load("cache_unblock");
     private static final Script RENEW = Script.load("compare_and_expire");
     private static final String NOBODY = "";

@@ -23,7 +23,7 @@ final class ValueWrite {
 
     private static final long AT_MAXMEMORY = 3;
 
-    private static final Script CREATE = Script.load("cache_room", "cache_version");
+    private static final Script CREATE = Script.load("memory", "cache_room", "cache_version");
     private static final StoreAllowance.Ticket EXEMPT = new StoreAllowance.Ticket(Action.STORE, 0);
 
     private final CacheSnapshot<?> cache;

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Immutable.
  */
 final class PreparedLimit {
-    static final Script LIMITS = Script.load("limits");
+    static final Script LIMITS = Script.load("memory", "limits");
     private static final ScriptMerge ANY_KEY = new LimitMerge(LIMITS, null);
     private static final byte[] NOTHING = {};
     /** Tells {@code limits.lua} that a subject may change to a slower plan. */

@@ -9,7 +9,7 @@ import java.util.List;
 /** Builds the calls of {@code limits_refundable.lua}, for checks that {@link LimitCall#hasRequestId have an ID}. Pure functions. */
 final class RefundableCalls {
 
-    private static final Script SCRIPT = Script.loadWithFunction("limits_refundable", "limits");
+    private static final Script SCRIPT = Script.loadWithFunction("memory", "limits", "limits_refundable");
 
     private RefundableCalls() {}
 

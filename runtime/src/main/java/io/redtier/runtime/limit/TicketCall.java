@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** One call of {@code tickets.lua}: the tickets of one request on one Redis. Not thread-safe. */
 final class TicketCall implements ClusterCall {
-    private static final Script TICKETS = Script.load("tickets");
+    private static final Script TICKETS = Script.load("memory", "tickets");
     private static final byte REDEEMED = '1';
     private static final byte OTHER_SUBJECT = '2';
 

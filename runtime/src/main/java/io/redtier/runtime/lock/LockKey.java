@@ -29,7 +29,7 @@ import java.util.UUID;
  * @param channel where releases are published
  */
 record LockKey(RedisConnection redis, String prefix, String key, String floor, String channel) {
-    private static final Script ACQUIRE = Script.load("lock_acquire");
+    private static final Script ACQUIRE = Script.load("memory", "lock_acquire");
     private static final Script RENEW = Script.load("lock_renew");
     private static final Script EXPLAIN = Script.load("lock_explain");
     private static final Script RELEASE = Script.load("lock_release");

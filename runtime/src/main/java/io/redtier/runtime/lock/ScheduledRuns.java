@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ScheduledRuns {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledRuns.class);
-    private static final Script CLAIM = Script.load("lock_tick");
+    private static final Script CLAIM = Script.load("memory", "lock_tick");
 
     /** Covers a switchover, and most failovers. */
     private static final Duration MIN_RETRY_WINDOW = Duration.ofSeconds(15);

@@ -29,7 +29,7 @@ public final class ProbeTokens {
     public static final Duration VALIDITY = Duration.ofMinutes(2);
 
     private static final Pattern TOKEN = Pattern.compile("((\\d{1,12})\\.([0-9a-f]{32}))\\.([0-9a-f]{64})");
-    private static final Script MARK = Script.load("probe");
+    private static final Script MARK = Script.load("memory", "probe");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ALGORITHM = "HmacSHA256";
     private static final int ID_BYTES = 16;

@@ -33,9 +33,10 @@ public final class Script {
         return of(all.toByteArray());
     }
 
-    /** Reads a script that calls the script {@code function} by its name, with the keys and the arguments. */
-    public static Script loadWithFunction(String name, String function) {
+    /** Joins three scripts. The last calls the script {@code function} by its name, with the keys and the arguments. */
+    public static Script loadWithFunction(String first, String function, String name) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(load(first).source);
         all.writeBytes(("local function " + function + "(KEYS, ARGV)\n").getBytes(StandardCharsets.US_ASCII));
         all.writeBytes(load(function).source);
         all.writeBytes("end\n".getBytes(StandardCharsets.US_ASCII));

@@ -7,9 +7,8 @@ import io.redtier.runtime.document.LimitEntry.Algorithm;
 import io.redtier.runtime.document.LimitEntry.Rate;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.FormatOne;
+import io.redtier.runtime.testing.LuaSources;
 import io.redtier.runtime.testing.OneRedis;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,14 +25,13 @@ class LimitFormatsIT {
 
     @ParameterizedTest
     @EnumSource(value = Algorithm.class, mode = EnumSource.Mode.MATCH_ALL, names = Documents.RATE_ALGORITHMS)
-    void aCounterOfFormat1IsContinued(Algorithm algorithm) throws IOException {
+    void aCounterOfFormat1IsContinued(Algorithm algorithm) {
         PreparedLimit limit =
                 new PreparedLimit("shared", limit("shared", algorithm, new Rate(10, Duration.ofHours(1), null)));
         byte[] key = limit.key("bob").getBytes(StandardCharsets.UTF_8);
         List<byte[]> arguments = LimitCall.arguments(LimitCall.Mode.COUNT, List.of(new LimitCall(limit, "bob", 1)));
-        try (Jedis redis = REDIS.server().connect();
-                InputStream in = LimitFormatsIT.class.getResourceAsStream("/redtier/lua/limits.lua")) {
-            byte[] present = in.readAllBytes();
+        try (Jedis redis = REDIS.server().connect()) {
+            byte[] present = LuaSources.of("memory", "limits").getBytes(StandardCharsets.UTF_8);
             FormatOne older = new FormatOne(redis);
             for (int i = 0; i < 5; i++) {
                 assertThat(allowed(older.askLimit(key, arguments))).isTrue();

@@ -8,9 +8,7 @@ import io.redtier.runtime.document.LimitEntry.Mode;
 import io.redtier.runtime.document.values.LimitArithmetic;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.redis.ScriptMerge;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.redtier.runtime.testing.LuaSources;
 import java.nio.ByteBuffer;
 import java.nio.DoubleBuffer;
 import java.nio.charset.StandardCharsets;
@@ -285,15 +283,11 @@ final class LimitTrial {
 
     /** The script with the test's clock, whose keys never expire but tell the time to live that they were to get. */
     static byte[] script(Jedis redis) {
-        try (InputStream in = LimitTrial.class.getResourceAsStream("/redtier/lua/limits.lua")) {
-            String source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            source = replace(source, "call('TIME')", "call('MGET', '" + SECONDS + "', '" + MICROS + "')");
-            source = replace(source, "state, 'PX', ttl)", "state) call('SET', '" + TTL + "', ttl)");
-            source = replace(source, "call('PEXPIRE', key, ttl)", "call('SET', '" + TTL + "', ttl)");
-            return redis.scriptLoad(source).getBytes(StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String source = LuaSources.of("memory", "limits");
+        source = replace(source, "call('TIME')", "call('MGET', '" + SECONDS + "', '" + MICROS + "')");
+        source = replace(source, "state, 'PX', ttl)", "state) call('SET', '" + TTL + "', ttl)");
+        source = replace(source, "call('PEXPIRE', key, ttl)", "call('SET', '" + TTL + "', ttl)");
+        return redis.scriptLoad(source).getBytes(StandardCharsets.US_ASCII);
     }
 
     private static String replace(String source, String part, String by) {

@@ -102,6 +102,7 @@ class LimitReplayIT {
             String source = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(source).contains("call('TIME')", "state, 'PX', ttl)", "call('PEXPIRE', key, ttl)");
             return source.replace("call('TIME')", "{ARGV[3], ARGV[4]}")
+                    .replace("write_with_margin(", "call(")
                     .replace("state, 'PX', ttl)", "state)")
                     .replace("call('PEXPIRE', key, ttl)", "");
         }

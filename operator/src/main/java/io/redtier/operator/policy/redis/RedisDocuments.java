@@ -84,7 +84,7 @@ public class RedisDocuments {
     private static final String TAG_LOG = LuaCall.library(TagCalls.LOG);
     private static final String TAG_GENERATION = LuaCall.library(TagCalls.GENERATION);
 
-    private static final String LIMITS = LuaCall.library("limits");
+    private static final String LIMITS = LuaCall.library("memory", "limits");
 
     /** The longest that a value may be loaded before it is stored with the generation from before. */
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);

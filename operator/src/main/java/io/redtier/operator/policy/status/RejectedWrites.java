@@ -14,6 +14,8 @@ final class RejectedWrites {
     /** The reason of the RedisCluster's condition Ready, or a reply to the operator's own write. */
     private static final Pattern REJECTION = Pattern.compile("\\b(WritesRejected|OOM|MISCONF|NOREPLICAS)\\b");
 
+    private static final Pattern FULL = Pattern.compile("\\bOOM\\b|that need memory");
+
     private RejectedWrites() {}
 
     /** Returns the beginning of the message of the condition Enforced; empty if no limit is affected. */
@@ -27,7 +29,12 @@ final class RejectedWrites {
                 .sorted()
                 .map(RejectedWrites::effect)
                 .collect(Listing.names());
-        return effects.isEmpty() ? "" : "the limits do not apply while Redis rejects writes (" + effects + "); ";
+        boolean onlyFull =
+                problems.values().stream().filter(REJECTION.asPredicate()).allMatch(FULL.asPredicate());
+        String when = onlyFull
+                ? "once Redis rejects their writes too, at 105% of maxmemory at the latest"
+                : "while Redis rejects writes";
+        return effects.isEmpty() ? "" : "the limits do not apply " + when + " (" + effects + "); ";
     }
 
     private static String effect(OnRedisFailure mode) {

@@ -36,6 +36,8 @@ class RejectedWritesTest {
     void theStatusSaysThatTheLimitsDoNotApply() {
         assertThat(POLICY.validation().errors()).isEmpty();
         assertThat(enforced("WritesRejected: shop-0 rejects writes that need memory"))
+                .contains("at 105% of maxmemory at the latest (onRedisFailure Allow passes all");
+        assertThat(enforced("NOREPLICAS Not enough good replicas to write"))
                 .startsWith("the limits do not apply while Redis rejects writes (onRedisFailure Allow passes all");
         assertThat(enforced("OOM command not allowed")).startsWith("the limits do not apply");
         assertThat(enforced("NotObserved: this status may be stale")).startsWith("RedisCluster shop/shop");
