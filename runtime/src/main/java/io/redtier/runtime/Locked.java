@@ -12,9 +12,10 @@ import java.lang.annotation.Target;
  * policy's {@code maxWait}, then throws a {@link LockNotAcquiredException}. Needs Redtier's integration with Spring Boot
  * or Quarkus. Without Redis or a policy nobody gets the lock, and the method is not run.
  *
- * <p>A transaction of the method begins after the lock is taken, and ends before it is released. If the method returns a
- * {@link java.util.concurrent.CompletionStage}, the lock is held until that is complete. For a fencing token, or to stop
- * when the lock is lost, use {@link Lock}.
+ * <p>The method's own transaction begins after the lock is acquired, and ends before it is released. If the method runs in
+ * its caller's transaction, the lock is held until that transaction has committed or rolled back, and the transaction can
+ * enter the lock again. If the method returns a {@link java.util.concurrent.CompletionStage}, the lock is also held until
+ * the stage is complete. For a fencing token, or to stop when the lock is lost, use {@link Lock}.
  *
  * <p>On a {@code @Scheduled} method of Spring or Quarkus, each tick runs in one instance, and the other instances skip it
  * without an error. Calls that do not come from the scheduler are never skipped.

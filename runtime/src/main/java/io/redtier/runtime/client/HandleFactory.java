@@ -30,6 +30,7 @@ import io.redtier.runtime.limit.AsyncScriptedRateLimiter;
 import io.redtier.runtime.limit.InMemoryDecisions;
 import io.redtier.runtime.limit.LimitSemaphore;
 import io.redtier.runtime.limit.ScriptedRateLimiter;
+import io.redtier.runtime.lock.Deadlocks;
 import io.redtier.runtime.lock.LeaseLock;
 import io.redtier.runtime.lock.LockServices;
 import io.redtier.runtime.lock.ScheduledRuns;
@@ -270,6 +271,14 @@ public final class HandleFactory implements AutoCloseable {
 
     public LeaseLock lock(String name) {
         return new LeaseLock(name, policies, time, backgroundTasks.locks, backgroundTasks.notifier, meters);
+    }
+
+    public Deadlocks deadlocks() {
+        return new Deadlocks(this::lock, backgroundTasks.operations);
+    }
+
+    public AsyncOperations operations() {
+        return backgroundTasks.operations;
     }
 
     public ScheduledRuns scheduledRuns() {

@@ -1,9 +1,11 @@
 package io.redtier.runtime.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.NearCacheBudget;
 import io.redtier.runtime.cache.UnpackLimit;
 import io.redtier.runtime.context.AppContext;
+import io.redtier.runtime.lock.Deadlocks;
 import io.redtier.runtime.lock.ScheduledRuns;
 import io.redtier.runtime.objects.ObjectCaches;
 import io.redtier.runtime.policy.ProbeTokens;
@@ -66,6 +68,16 @@ public final class Internals {
     /** Returns what runs each tick of a framework's scheduled methods in one instance. */
     public ScheduledRuns scheduledRuns() {
         return handles.scheduledRuns();
+    }
+
+    /** Returns the detector of transactions that wait for each other's locks. */
+    public Deadlocks deadlocks() {
+        return handles.deadlocks();
+    }
+
+    /** Returns the timer and the threads of calls that do not block. */
+    public AsyncOperations operations() {
+        return handles.operations();
     }
 
     /** Returns the running workers and flushers, for the lifecycle of a framework. */

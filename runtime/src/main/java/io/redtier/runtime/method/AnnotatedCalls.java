@@ -3,6 +3,7 @@ package io.redtier.runtime.method;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.Lock;
 import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.RateLimitedException;
@@ -12,6 +13,7 @@ import io.redtier.runtime.key.KeyText;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -19,9 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,11 +45,13 @@ public final class AnnotatedCalls {
             Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-turn"));
 
     private final Redtier redtier;
+    private final LockEntries entries;
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
     private final Set<String> unknownLimits = ConcurrentHashMap.newKeySet();
 
     public AnnotatedCalls(Redtier redtier) {
         this.redtier = redtier;
+        this.entries = new LockEntries(redtier);
     }
 
     /** Returns what carries out {@link Locked} for the calls of a scheduler. */
@@ -133,9 +139,18 @@ public final class AnnotatedCalls {
                                 redtier.internals().appContext().on(TURNS)));
     }
 
-    /** Takes the lock without a thread; closing the handle does not wait either. */
-    public CompletionStage<LockHandle> acquire(Locked lock, Object key) {
-        return redtier.asyncLock(lock.value()).acquire(text(key));
+    /**
+     * Enters the lock without blocking a thread.
+     *
+     * @param ended completes at the end of the method's work, or to stop waiting
+     * @return completes when the method may run
+     */
+    public CompletionStage<?> enter(
+            Locked lock, Object key, CallerTransactions transactions, CompletionStage<?> ended) {
+        SharedLock.Call call =
+                entries.enter(new HeldLocks.Name(redtier, lock.value(), text(key)), transactions, List.of());
+        CompletionStage<?> unused = ended.whenComplete((value, failure) -> call.leave(false));
+        return redtier.internals().traced().stage(call.entered());
     }
 
     /**
@@ -146,37 +161,65 @@ public final class AnnotatedCalls {
      * @param returned type of the method's result: if it is a {@link CompletionStage}, the lock is held until that is complete
      * @return what the method returns
      */
-    public Object whileLocked(Locked lock, Object key, Class<?> returned, Callable<?> method) throws Exception {
-        String text = text(key);
-        HeldLocks.Name name = new HeldLocks.Name(redtier, lock.value(), text);
+    public Object whileLocked(
+            Locked lock, Object key, Class<?> returned, CallerTransactions transactions, Callable<?> method)
+            throws Exception {
+        HeldLocks.Name name = new HeldLocks.Name(redtier, lock.value(), text(key));
         boolean asynchronous = CompletionStage.class.isAssignableFrom(returned);
         if (!asynchronous && HeldLocks.isHeld(name)) {
             return method.call();
         }
-        // Whoever completes a stage may be an event loop, which must not wait for the release.
-        LockHandle held = asynchronous
-                ? join(redtier.asyncLock(lock.value()).acquire(text))
-                : locks.computeIfAbsent(lock.value(), redtier::lock).acquire(text);
-        boolean goesOn = false;
+        List<HeldLocks.Name> callers = HeldLocks.names();
+        // A caller with the same lock has the transaction's turn, even if it has lost the lock.
+        CallerTransactions around = callers.contains(name) ? CallerTransactions.NONE : transactions;
+        if (!asynchronous && around.open().isEmpty()) {
+            LockHandle held = locks.computeIfAbsent(lock.value(), redtier::lock).acquire(name.key());
+            return run(name, held, method, waits -> held.close());
+        }
+        SharedLock.Call call = entries.enter(name, around, callers);
+        return run(name, await(call, name), method, waits -> call.leave(waits && !asynchronous));
+    }
+
+    /** @param leave is told whether it may wait for Redis: a stage may be completed by an event loop */
+    private static Object run(HeldLocks.Name name, LockHandle held, Callable<?> method, Consumer<Boolean> leave)
+            throws Exception {
+        boolean continues = false;
         try {
             Object result = HeldLocks.call(name, held, method);
             if (result instanceof CompletionStage<?> stage) {
-                goesOn = true;
-                return stage.whenComplete((value, error) -> held.close());
+                continues = true;
+                // The second stage keeps a caller's cancellation from skipping the release.
+                return stage.whenComplete((value, error) -> leave.accept(false)).whenComplete((value, error) -> {});
             }
             return result;
         } finally {
-            if (!goesOn) {
-                held.close();
+            if (!continues) {
+                leave.accept(true);
             }
         }
     }
 
-    private static LockHandle join(CompletionStage<LockHandle> acquired) {
+    private static LockHandle await(SharedLock.Call call, HeldLocks.Name name) {
+        // An earlier interrupt does not keep the method from a free lock.
+        boolean interrupted = Thread.interrupted();
         try {
-            return acquired.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            return call.entered().get();
+        } catch (InterruptedException e) {
+            interrupted = true;
+            call.leave(false);
+            throw new LockNotAcquiredException(name.lock(), name.key());
+        } catch (ExecutionException e) {
+            // The transaction may call the method again before another thread has removed the failed call.
+            call.leave(false);
+            if (e.getCause() instanceof LockNotAcquiredException contended) {
+                // Shows the application's call instead of the library's thread.
+                contended.fillInStackTrace();
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e.getCause());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

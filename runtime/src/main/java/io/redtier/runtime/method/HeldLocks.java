@@ -1,6 +1,8 @@
 package io.redtier.runtime.method;
 
 import io.redtier.runtime.LockHandle;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -25,6 +27,15 @@ final class HeldLocks {
             }
         }
         return false;
+    }
+
+    /** Returns the locks of the calling methods, including lost ones. */
+    static List<Name> names() {
+        List<Name> names = new ArrayList<>();
+        for (Frame frame = TOP.get(); frame != null; frame = frame.outer()) {
+            names.add(frame.name());
+        }
+        return names;
     }
 
     /** Runs a method, whose nested calls may enter the lock again. */

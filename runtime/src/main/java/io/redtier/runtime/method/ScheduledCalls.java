@@ -32,7 +32,9 @@ public final class ScheduledCalls {
      * @param returned type of the method's result: the run of a {@link CompletionStage} ends when the stage completes
      * @return the method's result, or an empty result of its type
      */
-    public Object runOnce(Locked lock, Object key, Tick tick, Class<?> returned, Callable<?> method) throws Exception {
+    public Object runOnce(
+            Locked lock, Object key, Tick tick, Class<?> returned, CallerTransactions transactions, Callable<?> method)
+            throws Exception {
         String text = AnnotatedCalls.text(key);
         Run run = begin(lock, text, tick).orElse(null);
         if (run == null) {
@@ -43,12 +45,12 @@ public final class ScheduledCalls {
             Object result = HeldLocks.call(new HeldLocks.Name(redtier, lock.value(), text), run.lock(), method);
             if (result instanceof CompletionStage<?> stage) {
                 continues = true;
-                return stage.whenCompleteAsync((value, failure) -> run.end(), waiting());
+                return stage.whenCompleteAsync((value, failure) -> transactions.afterCompletion(run::end), waiting());
             }
             return result;
         } finally {
             if (!continues) {
-                run.end();
+                transactions.afterCompletion(run::end);
             }
         }
     }

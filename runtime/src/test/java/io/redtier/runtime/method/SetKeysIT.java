@@ -92,12 +92,14 @@ class SetKeysIT {
     }
 
     private static Object locked(AnnotatedCalls calls, Object key, Callable<?> method) throws Exception {
-        return calls.whileLocked(NOW, key, Object.class, method);
+        return calls.whileLocked(NOW, key, Object.class, CallerTransactions.NONE, method);
     }
 
     private void assertExcluded(Object key) {
         assertThatThrownBy(() -> locked(others, key, () -> "ran")).isInstanceOf(LockNotAcquiredException.class);
-        assertThatThrownBy(() -> others.acquire(NOW, key).toCompletableFuture().join())
+        assertThatThrownBy(() -> others.enter(NOW, key, CallerTransactions.NONE, new CompletableFuture<>())
+                        .toCompletableFuture()
+                        .join())
                 .hasCauseInstanceOf(LockNotAcquiredException.class);
     }
 
@@ -112,7 +114,7 @@ class SetKeysIT {
             return null;
         });
         CompletableFuture<Void> work = new CompletableFuture<>();
-        calls.whileLocked(NOW, ONE, CompletionStage.class, () -> work);
+        calls.whileLocked(NOW, ONE, CompletionStage.class, CallerTransactions.NONE, () -> work);
         assertExcluded(OTHER);
         work.complete(null);
         eventually().until(this::held, Set::isEmpty);
@@ -121,10 +123,12 @@ class SetKeysIT {
     @Test
     void aSetHoldsOnlyItsSortedKey() throws Exception {
         assertThat(locked(calls, ONE, this::held)).isEqualTo(Set.of(SORTED));
-        try (LockHandle handle = calls.acquire(NOW, ONE).toCompletableFuture().join()) {
-            assertThat(held()).containsOnly(SORTED);
-            assertThat(handle.isHeld()).isTrue();
-        }
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        calls.enter(NOW, ONE, CallerTransactions.NONE, ended)
+                .toCompletableFuture()
+                .join();
+        assertThat(held()).containsOnly(SORTED);
+        ended.complete(null);
         eventually().until(this::held, Set::isEmpty);
     }
 
@@ -147,7 +151,7 @@ class SetKeysIT {
         List<Set<String>> orders = List.of(ONE, OTHER, inOrder("ann", "bob", "eve"));
         AtomicInteger inside = new AtomicInteger();
         List<Object> owners = Crowd.of(60, i -> (i % 2 == 0 ? calls : others)
-                        .whileLocked(PATIENT, orders.get(i % 3), Object.class, () -> {
+                        .whileLocked(PATIENT, orders.get(i % 3), Object.class, CallerTransactions.NONE, () -> {
                             int count = inside.incrementAndGet();
                             here.lock("now").explain("a round trip");
                             inside.decrementAndGet();

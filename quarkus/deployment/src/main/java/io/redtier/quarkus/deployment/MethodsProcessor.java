@@ -5,6 +5,8 @@ import io.quarkus.arc.deployment.InterceptorBindingRegistrarBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem.ValidationErrorBuildItem;
 import io.quarkus.arc.processor.InterceptorBindingRegistrar;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
@@ -12,6 +14,7 @@ import io.redtier.quarkus.method.AnnotatedMethods;
 import io.redtier.quarkus.method.CallKey;
 import io.redtier.quarkus.method.LockedInterceptor;
 import io.redtier.quarkus.method.RateLimitedInterceptor;
+import io.redtier.quarkus.method.TransactionInterceptors;
 import io.redtier.runtime.Locked;
 import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.method.AnnotatedCalls;
@@ -39,6 +42,20 @@ class MethodsProcessor {
     AdditionalBeanBuildItem interceptors() {
         return new AdditionalBeanBuildItem(
                 AnnotatedMethods.class, RateLimitedInterceptor.class, LockedInterceptor.class);
+    }
+
+    @BuildStep
+    void transactions(
+            Capabilities capabilities,
+            CombinedIndexBuildItem application,
+            BuildProducer<AdditionalBeanBuildItem> beans) {
+        if (capabilities.isPresent(Capability.TRANSACTIONS)
+                && !application.getIndex().getAnnotations(Locked.class).isEmpty()) {
+            beans.produce(new AdditionalBeanBuildItem(
+                    TransactionInterceptors.Required.class,
+                    TransactionInterceptors.RequiresNew.class,
+                    TransactionInterceptors.NotSupported.class));
+        }
     }
 
     @BuildStep

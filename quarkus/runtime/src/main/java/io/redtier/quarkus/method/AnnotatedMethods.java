@@ -5,6 +5,7 @@ import io.redtier.runtime.RateLimited;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.lock.Tick;
 import io.redtier.runtime.method.AnnotatedCalls;
+import io.redtier.runtime.method.CallerTransactions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.interceptor.InvocationContext;
@@ -28,6 +29,7 @@ public class AnnotatedMethods {
     private record Site(Method method, String key) {}
 
     private final AnnotatedCalls calls;
+    private final JtaTransactions transactions = new JtaTransactions();
     private final Map<Site, CallKey> keys = new ConcurrentHashMap<>();
     private final Map<Method, Boolean> scheduled = new ConcurrentHashMap<>();
 
@@ -58,9 +60,10 @@ public class AnnotatedMethods {
     Object whileLocked(Locked lock, Tick tick, InvocationContext call) throws Exception {
         Object key = key(lock.key(), call);
         Class<?> returned = call.getMethod().getReturnType();
+        CallerTransactions around = transactions.around(call);
         return tick == null
-                ? calls.whileLocked(lock, key, returned, call::proceed)
-                : calls.scheduled().runOnce(lock, key, tick, returned, call::proceed);
+                ? calls.whileLocked(lock, key, returned, around, call::proceed)
+                : calls.scheduled().runOnce(lock, key, tick, returned, around, call::proceed);
     }
 
     private Object key(String text, InvocationContext call) {

@@ -16,7 +16,7 @@ public final class DeferredCalls {
 
     private static final boolean HAS_REACTOR = isPresent(FLUX);
     /** Only with this library does Spring present a suspend function to interceptors as a Mono. */
-    private static final boolean HAS_COROUTINES_REACTOR = isPresent("kotlinx.coroutines.reactor.MonoKt");
+    static final boolean HAS_COROUTINES_REACTOR = isPresent("kotlinx.coroutines.reactor.MonoKt");
 
     private DeferredCalls() {}
 

@@ -2,9 +2,13 @@ package io.redtier.spring.deferred;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import reactor.util.context.ContextView;
 
 /** The callbacks for one subscription, collection or call of a suspend function. They must not block. */
 public interface Execution {
+    /** Receives the subscriber's context before {@link #begin}. A flow may have none. */
+    default void subscribed(ContextView context) {}
+
     /** Returns a stage for which the work waits. If the stage fails, the work does not run. */
     default CompletionStage<?> begin() {
         return CompletableFuture.completedFuture(null);

@@ -6,9 +6,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import kotlin.Unit;
 import kotlin.coroutines.Continuation;
+import kotlin.coroutines.CoroutineContext;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
 import kotlinx.coroutines.future.FutureKt;
+import kotlinx.coroutines.reactor.ReactorContext;
+import reactor.util.context.Context;
 
 /**
  * Runs each collection of a Kotlin flow within an execution. A conversion to a Flux would lose the collector's dispatcher, and
@@ -19,8 +22,13 @@ final class FlowCalls {
     private FlowCalls() {}
 
     static Object around(Work work, Supplier<Execution> executions) {
-        return FlowKt.<Object>flow(
-                (collector, next) -> within(executions.get(), work).collect(collector, next));
+        return FlowKt.<Object>flow((collector, next) -> {
+            Execution execution = executions.get();
+            if (DeferredCalls.HAS_COROUTINES_REACTOR) {
+                Subscribers.pass(next.getContext(), execution);
+            }
+            return within(execution, work).collect(collector, next);
+        });
     }
 
     private static Flow<Object> within(Execution execution, Work work) {
@@ -48,5 +56,13 @@ final class FlowCalls {
     /** Awaits a dependent stage, so that a canceled coroutine does not cancel the given one. */
     private static Object await(CompletionStage<?> stage, Continuation<? super Unit> next) {
         return FutureKt.await(stage.thenApply(done -> Unit.INSTANCE), next);
+    }
+
+    /** Loaded only if the application has kotlinx-coroutines-reactor. */
+    private static final class Subscribers {
+        static void pass(CoroutineContext collector, Execution execution) {
+            ReactorContext reactor = collector.get(ReactorContext.Key);
+            execution.subscribed(reactor == null ? Context.empty() : reactor.getContext());
+        }
     }
 }

@@ -26,7 +26,8 @@ final class ReactorCalls {
 
     static Flux<Object> around(Work work, Supplier<Execution> executions) {
         return Flux.usingWhen(
-                Mono.fromSupplier(executions),
+                Mono.deferContextual(
+                        context -> Mono.fromSupplier(executions).doOnNext(execution -> execution.subscribed(context))),
                 execution -> Mono.fromCompletionStage(execution::begin)
                         .thenMany(Flux.defer(() -> execution.skipsWork() ? Flux.empty() : publisher(work)))
                         .doOnNext(execution::emitted),

@@ -16,6 +16,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.core.MethodParameter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * Runs a Kotlin suspend function within an execution. Spring presents the function as a Mono, or as a Flux if it returns a
@@ -59,6 +60,11 @@ final class SuspendingCalls {
 
     /** A canceled Mono ends immediately, but its coroutine still runs blocking calls and finally blocks. */
     private record AfterCoroutine(Execution execution, Coroutine coroutine) implements Execution {
+        @Override
+        public void subscribed(ContextView context) {
+            execution.subscribed(context);
+        }
+
         @Override
         public CompletionStage<?> begin() {
             return execution.begin();

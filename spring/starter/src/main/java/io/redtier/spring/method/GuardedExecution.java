@@ -1,12 +1,13 @@
 package io.redtier.spring.method;
 
-import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.method.AnnotatedCalls;
+import io.redtier.runtime.method.CallerTransactions;
 import io.redtier.spring.deferred.Execution;
 import io.redtier.spring.method.GuardedMethods.Guard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInvocation;
+import reactor.util.context.ContextView;
 
 /** Counts and locks one execution of a reactive method or suspend function, without blocking a thread. Thread-safe. */
 final class GuardedExecution implements Execution {
@@ -14,6 +15,7 @@ final class GuardedExecution implements Execution {
     private final Guard guard;
     private final MethodInvocation call;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile CallerTransactions transactions = CallerTransactions.NONE;
 
     GuardedExecution(AnnotatedCalls calls, Guard guard, MethodInvocation call) {
         this.calls = calls;
@@ -22,23 +24,21 @@ final class GuardedExecution implements Execution {
     }
 
     @Override
+    public void subscribed(ContextView context) {
+        if (guard.lock() != null) {
+            transactions = guard.propagation().ofSubscriber(context);
+        }
+    }
+
+    @Override
     public CompletionStage<?> begin() {
         Object lockKey = MethodGuard.key(guard.lockKey(), call);
         CompletionStage<Void> counted = guard.limit() == null
                 ? CompletableFuture.completedFuture(null)
                 : calls.countLater(guard.limit(), MethodGuard.key(guard.limitKey(), call));
-        return guard.lock() == null ? counted : counted.thenCompose(allowed -> acquire(lockKey));
-    }
-
-    private CompletionStage<LockHandle> acquire(Object key) {
-        CompletableFuture<LockHandle> acquired =
-                calls.acquire(guard.lock(), key).toCompletableFuture();
-        // Stops waiting, or releases the lock: a cancellation may come at any moment.
-        CompletionStage<Void> unused = ended.thenCompose(done -> {
-            acquired.cancel(false);
-            return acquired.thenAccept(LockHandle::close);
-        });
-        return acquired;
+        return guard.lock() == null
+                ? counted
+                : counted.thenCompose(allowed -> calls.enter(guard.lock(), lockKey, transactions, ended));
     }
 
     @Override

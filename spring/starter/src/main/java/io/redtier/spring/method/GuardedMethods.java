@@ -28,6 +28,7 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
             KeyExpression limitKey,
             Locked lock,
             KeyExpression lockKey,
+            Propagation propagation,
             Supplier<MethodSchedule> schedule) {}
 
     private final BeanFactory beans;
@@ -72,6 +73,7 @@ final class GuardedMethods extends StaticMethodMatcherPointcut {
                         : KeyExpression.of(limit.key(), DeclaredMethods.of(method, RateLimited.class), beans),
                 lock,
                 lock == null ? null : KeyExpression.of(lock.key(), DeclaredMethods.of(method, Locked.class), beans),
+                lock == null ? null : Propagation.of(method, target),
                 lock == null ? () -> null : schedule(method, target)));
     }
 

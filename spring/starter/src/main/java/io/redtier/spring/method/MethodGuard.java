@@ -53,18 +53,27 @@ final class MethodGuard implements MethodInterceptor {
                                 guard.lock(),
                                 key(guard.lockKey(), call),
                                 call.getMethod().getReturnType(),
+                                guard.propagation().ofThread(),
                                 () -> proceed(call));
     }
 
     /** A skipped tick does not count toward the rate limit. */
     private Object runOnce(Guard guard, MethodInvocation call, Tick tick) throws Exception {
         Class<?> returned = call.getMethod().getReturnType();
-        return calls.get().scheduled().runOnce(guard.lock(), key(guard.lockKey(), call), tick, returned, () -> {
-            if (guard.limit() != null) {
-                calls.get().count(guard.limit(), key(guard.limitKey(), call));
-            }
-            return proceed(call);
-        });
+        return calls.get()
+                .scheduled()
+                .runOnce(
+                        guard.lock(),
+                        key(guard.lockKey(), call),
+                        tick,
+                        returned,
+                        guard.propagation().ofThread(),
+                        () -> {
+                            if (guard.limit() != null) {
+                                calls.get().count(guard.limit(), key(guard.limitKey(), call));
+                            }
+                            return proceed(call);
+                        });
     }
 
     static Object key(KeyExpression expression, MethodInvocation call) {
