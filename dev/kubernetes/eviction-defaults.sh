@@ -2,6 +2,9 @@
 # RedisClusters with an append-only file and without memory.policy. The CRD of 1.4.0 stores allkeys-lru for them, and the current
 # operator derives noeviction. Sourced by a case, after upgrade.sh.
 
+# shellcheck disable=SC2034 # upgrade.sh reads it.
+ONLY_COPIES="applied-0 $ONLY_COPIES synced-0"
+
 # durable_manifest NAME MAXLEN [MEMORY_FIELDS]
 durable_manifest() {
   echo "apiVersion: redtier.io/v1
