@@ -7,6 +7,7 @@ import io.redtier.runtime.redis.PubSubNotifier;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 
 /** Takes a {@link LeaseLock} for callers that hold no thread while they wait; they queue up with those that do. */
 final class AsyncLeaseLock implements AsyncLock, Lease.Issuer {
@@ -108,7 +109,7 @@ final class AsyncLeaseLock implements AsyncLock, Lease.Issuer {
     /** Does not wait: the handle may be closed by a thread that must not. */
     @Override
     public boolean release(LockKey key, String owner) {
-        orphans.releaseSoon(key, owner, operations.calls());
+        Future<?> unused = orphans.releaseSoon(key, owner, operations.calls());
         return false;
     }
 }

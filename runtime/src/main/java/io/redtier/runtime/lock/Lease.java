@@ -7,12 +7,16 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.mask.Masks;
+import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -321,6 +325,16 @@ final class Lease implements LockHandle, ManualLease {
     @Override
     public void release() {
         release(orphans::releaseEventually);
+    }
+
+    @Override
+    public CompletableFuture<?> releaseSoon(AsyncCalls calls) {
+        List<CompletableFuture<?>> replies = new ArrayList<>();
+        release((lock, owner) -> {
+            replies.add(orphans.releaseSoon(lock, owner, calls));
+            return false;
+        });
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new));
     }
 
     private void release(Release inRedis) {

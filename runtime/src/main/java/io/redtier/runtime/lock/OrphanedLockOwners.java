@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,17 +56,17 @@ final class OrphanedLockOwners {
     }
 
     /** Releases a lock without waiting. Until Redis has done it, a caller of this process may take it over. */
-    void releaseSoon(LockKey lock, String owner, AsyncCalls calls) {
+    CompletableFuture<?> releaseSoon(LockKey lock, String owner, AsyncCalls calls) {
         boolean noted = note(lock, owner);
-        Future<?> unused = calls.eval(lock.redis(), lock.releaseCall(owner), Repeat.PATIENT)
-                .whenComplete((reply, failure) -> {
-                    if (noted) {
-                        remove(lock, owner);
-                    }
-                    if (failure != null) {
-                        add(lock, owner);
-                    }
-                });
+        return calls.eval(lock.redis(), lock.releaseCall(owner), Repeat.PATIENT).handle((reply, failure) -> {
+            if (noted) {
+                remove(lock, owner);
+            }
+            if (failure != null) {
+                add(lock, owner);
+            }
+            return null;
+        });
     }
 
     /** Releases a lock now, or in the background once Redis answers; false if the owner did not hold it. */

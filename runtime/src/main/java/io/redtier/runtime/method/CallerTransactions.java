@@ -1,5 +1,6 @@
 package io.redtier.runtime.method;
 
+import io.redtier.runtime.async.AsyncOperations;
 import java.util.List;
 import java.util.Objects;
 
@@ -15,12 +16,12 @@ public record CallerTransactions(TransactionLocks joined, List<TransactionLocks>
     public static final CallerTransactions NONE = new CallerTransactions(null, List.of());
 
     /** Returns the lock for a call, and adds it to the joined transaction. */
-    SharedLock lock(HeldLocks.Name name) {
+    SharedLock lock(HeldLocks.Name name, AsyncOperations operations) {
         SharedLock lock = open.stream()
                 .map(transaction -> transaction.held(name))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseGet(SharedLock::new);
+                .orElseGet(() -> new SharedLock(operations));
         return joined == null ? lock : joined.keep(name, lock);
     }
 

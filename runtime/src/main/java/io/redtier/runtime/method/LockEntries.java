@@ -25,7 +25,7 @@ final class LockEntries {
     /** @param callers the locks of the methods that wait for this call */
     SharedLock.Call enter(HeldLocks.Name name, CallerTransactions transactions, List<HeldLocks.Name> callers) {
         AsyncOperations operations = redtier.internals().operations();
-        SharedLock.Call call = transactions.lock(name).enter(() -> acquire(name), operations.callbacks());
+        SharedLock.Call call = transactions.lock(name, operations).enter(() -> acquire(name));
         CompletableFuture<LockHandle> entered = call.entered();
         if (entered.isDone() || transactions.open().isEmpty()) {
             return call;

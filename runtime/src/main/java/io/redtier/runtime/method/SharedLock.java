@@ -1,11 +1,11 @@
 package io.redtier.runtime.method;
 
 import io.redtier.runtime.LockHandle;
+import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.lock.ManualLease;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
@@ -17,9 +17,14 @@ final class SharedLock {
     /** The first call has the turn. */
     private final Set<Call> calls = new LinkedHashSet<>();
 
+    private final AsyncOperations operations;
     private int transactions;
     /** Null while no lock is acquired. Changes are guarded by this. */
     private volatile LockHandle handle;
+
+    SharedLock(AsyncOperations operations) {
+        this.operations = operations;
+    }
 
     boolean isHeld() {
         LockHandle current = handle;
@@ -30,28 +35,25 @@ final class SharedLock {
         transactions++;
     }
 
-    /** @param waits whether a release waits for Redis */
-    void removeTransaction(boolean waits) {
+    /** Does not block. The result completes when Redis has answered the release, if there is one. */
+    CompletableFuture<?> removeTransaction() {
         synchronized (this) {
             transactions--;
         }
-        releaseIfUnused(waits);
+        LockHandle unused = takeIfUnused();
+        return unused == null
+                ? CompletableFuture.completedFuture(null)
+                : ((ManualLease) unused).releaseSoon(operations.calls());
     }
 
-    private void releaseIfUnused(boolean waits) {
-        LockHandle unused;
-        synchronized (this) {
-            if (transactions > 0 || !calls.isEmpty() || handle == null) {
-                return;
-            }
-            unused = handle;
-            handle = null;
+    /** Returns the handle that the caller must release; null if there is none, or if it is in use. */
+    private synchronized LockHandle takeIfUnused() {
+        if (transactions > 0 || !calls.isEmpty()) {
+            return null;
         }
-        if (waits) {
-            ((ManualLease) unused).release();
-        } else {
-            unused.close();
-        }
+        LockHandle unused = handle;
+        handle = null;
+        return unused;
     }
 
     private Call first() {
@@ -61,11 +63,10 @@ final class SharedLock {
     /**
      * Adds a call, which acquires the lock when it has its turn, unless the lock is held by then.
      *
-     * @param acquire  returns a handle whose {@code close} does not block
-     * @param executor starts a call that had to wait for its turn
+     * @param acquire returns a handle whose {@code close} does not block
      */
-    Call enter(Supplier<CompletableFuture<LockHandle>> acquire, Executor executor) {
-        Call call = new Call(acquire, executor);
+    Call enter(Supplier<CompletableFuture<LockHandle>> acquire) {
+        Call call = new Call(acquire);
         boolean hasTurn;
         synchronized (this) {
             hasTurn = calls.isEmpty();
@@ -86,11 +87,9 @@ final class SharedLock {
     final class Call {
         private final CompletableFuture<LockHandle> entered = new CompletableFuture<>();
         private final Supplier<CompletableFuture<LockHandle>> acquire;
-        private final Executor executor;
 
-        private Call(Supplier<CompletableFuture<LockHandle>> acquire, Executor executor) {
+        private Call(Supplier<CompletableFuture<LockHandle>> acquire) {
             this.acquire = acquire;
-            this.executor = executor;
         }
 
         /** Completes with the shared handle, which the call must not close. Failing the future ends the wait. */
@@ -154,9 +153,14 @@ final class SharedLock {
                 next = hadTurn ? first() : null;
             }
             if (next != null) {
-                executor.execute(next::begin);
+                operations.callbacks().execute(next::begin);
             }
-            releaseIfUnused(waits);
+            LockHandle unused = takeIfUnused();
+            if (unused != null && waits) {
+                ((ManualLease) unused).release();
+            } else if (unused != null) {
+                unused.close();
+            }
         }
     }
 }

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The locks that one transaction holds until it has completed. Thread-safe. */
 public final class TransactionLocks {
-    /** Later releases do not wait for Redis, or an outage would delay the caller once for each key. */
-    private static final Duration MAX_RELEASE_WAIT = Duration.ofSeconds(1);
+    /** The transaction keeps its database connection during this wait, so a Redis outage must not prolong it. */
+    private static final Duration MAX_RELEASE_WAIT = Duration.ofMillis(500);
 
     private final Map<HeldLocks.Name, SharedLock> locks = new LinkedHashMap<>();
     private final List<Runnable> actions = new ArrayList<>();
@@ -67,8 +69,12 @@ public final class TransactionLocks {
             released = List.copyOf(locks.values());
             locks.clear();
         }
-        long deadline = System.nanoTime() + MAX_RELEASE_WAIT.toNanos();
-        released.forEach(lock -> lock.removeTransaction(mayBlock && System.nanoTime() - deadline < 0));
+        CompletableFuture<Void> answered = CompletableFuture.allOf(
+                released.stream().map(SharedLock::removeTransaction).toArray(CompletableFuture<?>[]::new));
+        if (mayBlock) {
+            answered.completeOnTimeout(null, MAX_RELEASE_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
+        }
         actions.forEach(Runnable::run);
     }
 }

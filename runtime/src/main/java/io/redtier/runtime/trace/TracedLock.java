@@ -4,9 +4,11 @@ import io.redtier.runtime.Lock;
 import io.redtier.runtime.LockExplanation;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.lock.ManualLease;
+import io.redtier.runtime.redis.AsyncCalls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** Traces the wait for a lock. */
 record TracedLock(String name, Lock lock, Tracing tracing) implements Lock {
@@ -83,6 +85,11 @@ record TracedLock(String name, Lock lock, Tracing tracing) implements Lock {
         @Override
         public void release() {
             ((ManualLease) held).release();
+        }
+
+        @Override
+        public CompletableFuture<?> releaseSoon(AsyncCalls calls) {
+            return ((ManualLease) held).releaseSoon(calls);
         }
     }
 }

@@ -14,6 +14,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -147,6 +148,32 @@ class LockedTransactionsIT {
 
     private static CompletableFuture<Void> inThread(Runnable work) {
         return CompletableFuture.runAsync(work, task -> new Thread(task).start());
+    }
+
+    @Test
+    void aTransactionEndsWhileRedisHangsAndItsLockIsReleasedAfterwards() {
+        RedisServers.Server hanging = servers.primary();
+        try (Jedis direct = hanging.connect();
+                ConfigurableApplicationContext patient =
+                        Applications.start(Applications.builder(hanging, ThreadBoundTransactions.class, Stock.class)
+                                .properties("redtier.locks.order.lease=1h"))) {
+            CompletableFuture<Void> hangs = new CompletableFuture<>();
+            CompletableFuture<Void> transaction =
+                    inThread(() -> new TransactionTemplate(patient.getBean(PlatformTransactionManager.class))
+                            .executeWithoutResult(status -> {
+                                patient.getBean(Stock.class).take("a");
+                                hanging.suspend();
+                                hangs.complete(null);
+                            }));
+            try {
+                CompletableFuture.anyOf(hangs, transaction).join();
+                // A release that waited for Redis would take the command timeout of 10 s.
+                assertThat(transaction).succeedsWithin(Duration.ofSeconds(9));
+            } finally {
+                hanging.resume();
+            }
+            eventually().until(() -> direct.keys("*:lock:*:{*}"), Set::isEmpty);
+        }
     }
 
     @Test
