@@ -9,7 +9,7 @@ import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.queue.StreamWorkers;
-import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import io.redtier.runtime.testing.Crowd;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.Instances;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redtier.runtime.Redtier;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.trace.Tracing;
 import io.redtier.sidecar.api.ApiLimits;
 import io.redtier.sidecar.cache.BodyMemoryBudget;

@@ -2,7 +2,10 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.UnpackLimit;
+import io.redtier.runtime.cache.format.Unpacker;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.proxy.CacheSteps.Read;

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.Collection;

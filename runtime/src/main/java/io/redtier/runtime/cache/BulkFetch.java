@@ -1,6 +1,8 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.format.ValueCodec;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.EntryReads;
 import io.redtier.runtime.redis.PipelinedCalls;

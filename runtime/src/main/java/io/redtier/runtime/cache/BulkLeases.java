@@ -2,8 +2,10 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.redis.script.Script;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;

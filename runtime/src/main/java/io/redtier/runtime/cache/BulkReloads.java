@@ -2,7 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import java.util.HashMap;
 import java.util.HashSet;

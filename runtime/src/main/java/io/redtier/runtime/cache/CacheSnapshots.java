@@ -2,6 +2,8 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Time;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.cache.format.EntryCodec;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;

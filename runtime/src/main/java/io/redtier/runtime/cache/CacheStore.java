@@ -1,18 +1,20 @@
 package io.redtier.runtime.cache;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.format.EntryMetadata;
+import io.redtier.runtime.cache.format.TaggedFormat;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.tag.TagLog;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,8 @@ package io.redtier.runtime.cache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.WarmUp;
+import io.redtier.runtime.cache.format.UnpackLimit;
+import io.redtier.runtime.cache.near.NearCacheBudget;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;

@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.cache.format.LabeledCodec;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;

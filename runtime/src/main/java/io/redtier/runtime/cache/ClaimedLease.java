@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.proxy.CacheLease;
 import java.time.Duration;

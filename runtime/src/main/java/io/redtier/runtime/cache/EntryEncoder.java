@@ -1,7 +1,10 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.format.EntryMetadata;
+import io.redtier.runtime.cache.format.TaggedFormat;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.json.JsonFailures;
 import io.redtier.runtime.json.NotWholeException;

@@ -2,7 +2,9 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.format.LabeledEntry;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.invalidation.Target;

@@ -1,7 +1,8 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.invalidation.VersionMarker;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;

@@ -1,7 +1,8 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.EntryCodec;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.load.Turn;
 import java.util.List;
 

@@ -1,9 +1,10 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
-import io.redtier.runtime.redis.Subscription;
+import io.redtier.runtime.redis.pubsub.Subscription;
 import io.redtier.runtime.tag.TagLog;
 import java.util.Map;
 import java.util.Objects;

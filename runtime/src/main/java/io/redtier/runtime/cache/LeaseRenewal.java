@@ -1,7 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 
 /**
  * Keeps the lease of a {@link SplitLoad} for as long as that of a {@link SharedLoad} lasts. Without renewals, a method that takes

@@ -2,6 +2,8 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;

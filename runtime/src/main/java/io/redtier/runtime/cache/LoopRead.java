@@ -1,6 +1,8 @@
 package io.redtier.runtime.cache;
 
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.Unpacker;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
+import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.redis.KeyLength;

@@ -3,7 +3,7 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;

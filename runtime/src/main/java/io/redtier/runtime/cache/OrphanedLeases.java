@@ -4,7 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,8 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.cache.format.EntryMetadata;
+import io.redtier.runtime.cache.format.TaggedFormat;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.RecordedValue;
 import io.redtier.runtime.recording.format.CacheEvent;

@@ -2,7 +2,8 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.ValueCodec.Decoded;
+import io.redtier.runtime.cache.format.EntryMetadata;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;

@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.redis.AsyncCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.CacheExpiry;
 import io.redtier.runtime.CacheTagger;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 

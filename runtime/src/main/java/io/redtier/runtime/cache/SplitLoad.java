@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.load.Load;
 
 /**

@@ -2,6 +2,7 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ValueWrite.Kind;
+import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.invalidation.Renewal;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.invalidation.VersionMarker;

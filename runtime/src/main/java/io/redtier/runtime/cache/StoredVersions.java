@@ -1,9 +1,10 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.redis.ScriptValues;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,17 +1,18 @@
 package io.redtier.runtime.cache;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.invalidation.VersionMarker;
 import io.redtier.runtime.invalidation.VersionMarker.Role;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.StoreAllowance;
 import io.redtier.runtime.redis.StoreAllowance.Action;
+import io.redtier.runtime.redis.script.Script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

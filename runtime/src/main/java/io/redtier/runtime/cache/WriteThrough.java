@@ -2,10 +2,11 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheWriter;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.document.CacheEntry.Invalidation;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.redtier.runtime.client;
 
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.contract.GatewayCalls;
 import io.redtier.runtime.objects.ObjectCacheSettings;
 import io.redtier.runtime.trace.Tracing;

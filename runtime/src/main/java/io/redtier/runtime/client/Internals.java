@@ -2,8 +2,8 @@ package io.redtier.runtime.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.cache.NearCacheBudget;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
+import io.redtier.runtime.cache.near.NearCacheBudget;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.lock.Deadlocks;
 import io.redtier.runtime.lock.ScheduledRuns;

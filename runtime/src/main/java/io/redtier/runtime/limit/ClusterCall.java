@@ -1,6 +1,6 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 
 /** A script call for one of the Redis clusters of the policy document. It is never repeated. */
 interface ClusterCall {

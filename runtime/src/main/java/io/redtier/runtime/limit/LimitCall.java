@@ -2,7 +2,7 @@ package io.redtier.runtime.limit;
 
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.document.LimitEntry;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package io.redtier.runtime.limit;
 
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
-import io.redtier.runtime.redis.ScriptMerge;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptMerge;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

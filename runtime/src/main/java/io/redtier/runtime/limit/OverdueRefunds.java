@@ -5,7 +5,7 @@ import io.redtier.runtime.Time;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

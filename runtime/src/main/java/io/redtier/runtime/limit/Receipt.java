@@ -1,7 +1,7 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.limit.LimitCall.Mode;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

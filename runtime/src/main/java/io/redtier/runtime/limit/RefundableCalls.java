@@ -1,9 +1,9 @@
 package io.redtier.runtime.limit;
 
 import io.redtier.runtime.limit.LimitCall.Mode;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
-import io.redtier.runtime.redis.ScriptValues;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.List;
 
 /** Builds the calls of {@code limits_refundable.lua}, for checks that {@link LimitCall#hasRequestId have an ID}. Pure functions. */

@@ -7,7 +7,7 @@ import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.PipelinedCalls;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

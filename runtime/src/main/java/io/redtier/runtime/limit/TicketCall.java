@@ -1,11 +1,11 @@
 package io.redtier.runtime.limit;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LimitEntry.KeyPart;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.redtier.runtime.lock;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.async.AsyncOperations;
-import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,12 +1,12 @@
 package io.redtier.runtime.lock;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.redtier.runtime.lock;
 
-import static io.redtier.runtime.redis.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
 
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.RedisUnavailableException;
@@ -9,7 +9,7 @@ import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.KeyLength;
-import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;

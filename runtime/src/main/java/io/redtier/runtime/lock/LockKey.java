@@ -1,18 +1,18 @@
 package io.redtier.runtime.lock;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
 
 import io.redtier.runtime.LockExplanation;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.LockEntry;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ReplicatedReply;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
-import io.redtier.runtime.redis.Subscription.Topic;
+import io.redtier.runtime.redis.pubsub.Subscription.Topic;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

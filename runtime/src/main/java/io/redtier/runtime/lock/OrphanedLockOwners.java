@@ -5,7 +5,7 @@ import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.redtier.runtime.lock;
 
 import io.redtier.runtime.Time;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

@@ -1,14 +1,14 @@
 package io.redtier.runtime.lock;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
 
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.LockNotAcquiredException;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.script.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

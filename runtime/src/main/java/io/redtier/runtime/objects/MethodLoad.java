@@ -2,7 +2,7 @@ package io.redtier.runtime.objects;
 
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.load.Caller;
 import java.util.concurrent.Callable;

@@ -5,7 +5,7 @@ import io.redtier.runtime.LoadRejectedException;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.ExclusiveEntry;
 import io.redtier.runtime.cache.LabeledCache;
-import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;

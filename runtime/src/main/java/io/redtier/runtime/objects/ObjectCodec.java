@@ -1,8 +1,8 @@
 package io.redtier.runtime.objects;
 
 import com.fasterxml.jackson.databind.JavaType;
-import io.redtier.runtime.cache.LabeledEntry;
-import io.redtier.runtime.cache.LabeledEntry.Form;
+import io.redtier.runtime.cache.format.LabeledEntry;
+import io.redtier.runtime.cache.format.LabeledEntry.Form;
 import io.redtier.runtime.graph.GraphInspection;
 import io.redtier.runtime.graph.ObjectGraphs;
 import io.redtier.runtime.json.NotWholeException;

@@ -1,9 +1,9 @@
 package io.redtier.runtime.objects;
 
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.LabeledEntry;
 import io.redtier.runtime.cache.SplitCall;
 import io.redtier.runtime.cache.SplitLoad;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.load.Load;
 import java.util.function.BooleanSupplier;

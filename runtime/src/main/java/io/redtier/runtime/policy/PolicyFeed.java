@@ -6,7 +6,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
 import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;
-import io.redtier.runtime.redis.Subscription;
+import io.redtier.runtime.redis.pubsub.Subscription;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;

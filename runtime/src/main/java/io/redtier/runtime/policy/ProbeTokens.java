@@ -3,7 +3,7 @@ package io.redtier.runtime.policy;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.script.Script;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,15 +1,15 @@
 package io.redtier.runtime.queue;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
-import static io.redtier.runtime.redis.ScriptValues.text;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.text;
 
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.QueueStore.Reserved;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.script.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.redtier.runtime.queue;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
 
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.script.Script;
 import java.util.List;
 
 /** Removes jobs that no worker runs, by ID: dead letters, and jobs that are waiting or delayed. */

@@ -1,18 +1,18 @@
 package io.redtier.runtime.queue;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
-import static io.redtier.runtime.redis.ScriptValues.text;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.text;
 
 import io.redtier.runtime.QueueStats;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
-import io.redtier.runtime.redis.ScriptValues;
-import io.redtier.runtime.redis.Subscription.Topic;
+import io.redtier.runtime.redis.pubsub.Subscription.Topic;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.redtier.runtime.Workers;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.queue.BatchSender.Intake;
 import io.redtier.runtime.queue.StreamQueue.Site;
-import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,12 +1,12 @@
 package io.redtier.runtime.queue;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.json.UnreadableData;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
+import io.redtier.runtime.redis.script.Script;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,8 +1,8 @@
 package io.redtier.runtime.queue;
 
 import io.redtier.runtime.queue.JobBatch.Instance;
-import io.redtier.runtime.redis.PubSubNotifier;
-import io.redtier.runtime.redis.Subscription.Topic;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.Subscription.Topic;
 import io.redtier.runtime.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,13 +1,13 @@
 package io.redtier.runtime.recording;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.recording.format.RecordingRequest;
 import io.redtier.runtime.recording.format.Upload;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptValues;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.Arrays;
 import java.util.List;
 

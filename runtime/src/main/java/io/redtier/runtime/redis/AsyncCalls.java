@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.CallQueue.Kind;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

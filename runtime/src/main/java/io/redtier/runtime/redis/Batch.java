@@ -1,6 +1,10 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.script.HashSlots;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptMerge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

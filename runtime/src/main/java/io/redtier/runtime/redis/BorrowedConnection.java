@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.ReplyStream;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

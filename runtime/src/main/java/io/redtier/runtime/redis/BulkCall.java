@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

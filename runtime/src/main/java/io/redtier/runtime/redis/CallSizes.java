@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.ReplySizes;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;

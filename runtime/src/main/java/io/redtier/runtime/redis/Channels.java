@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -33,7 +34,7 @@ public final class Channels {
      * vanished without a word is silent, too. To be called again then. Blocks its thread.
      * {@link Subscriptions#end} also ends it.
      */
-    void subscribe(JedisPubSub subscription, String... channels) {
+    public void subscribe(JedisPubSub subscription, String... channels) {
         if (subscriptions.isClosed()) {
             throw calls.unavailable("the connection was closed", null);
         }

@@ -1,6 +1,8 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.redis.settings.Binding;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.tls.NodeSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;

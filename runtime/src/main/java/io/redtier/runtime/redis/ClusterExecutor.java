@@ -1,5 +1,8 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.script.HashSlots;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

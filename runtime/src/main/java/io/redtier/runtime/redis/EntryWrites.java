@@ -1,6 +1,9 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.CommandObject;

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.function.Function;

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.LoopRoutes.Route;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

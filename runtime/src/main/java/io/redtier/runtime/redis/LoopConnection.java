@@ -11,6 +11,7 @@ import io.redtier.runtime.redis.flow.Backoff;
 import io.redtier.runtime.redis.flow.ProcessPause;
 import io.redtier.runtime.redis.flow.SendWindow;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;

@@ -3,6 +3,8 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.redis.Clients.Endpoint;
+import io.redtier.runtime.redis.script.HashSlots;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.io.IOException;
 import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;

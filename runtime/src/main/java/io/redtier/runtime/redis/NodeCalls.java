@@ -1,6 +1,8 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.RoundTripTime;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.PoolGate;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;

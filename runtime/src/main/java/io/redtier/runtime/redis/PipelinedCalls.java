@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

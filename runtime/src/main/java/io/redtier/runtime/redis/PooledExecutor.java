@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;

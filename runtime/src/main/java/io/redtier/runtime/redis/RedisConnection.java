@@ -6,6 +6,11 @@ import io.redtier.runtime.contract.ZoneHint;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
+import io.redtier.runtime.redis.script.HashSlots;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptValues;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -301,7 +306,7 @@ public final class RedisConnection implements AutoCloseable {
         return call(command, Repeat.READ);
     }
 
-    <T> T execute(String key, CommandObject<T> command, Repeat repeat) {
+    public <T> T execute(String key, CommandObject<T> command, Repeat repeat) {
         if (repeat != Repeat.PATIENT_ONCE) {
             return call(key, client -> client.executeCommand(command), repeat);
         }
@@ -311,7 +316,7 @@ public final class RedisConnection implements AutoCloseable {
     }
 
     /** Makes a call, which waits through an outage of the key's node if {@code repeat} says so. */
-    <T> T call(String key, Function<UnifiedJedis, T> command, Repeat repeat) {
+    public <T> T call(String key, Function<UnifiedJedis, T> command, Repeat repeat) {
         return repeat.waits() ? attempts(key, repeat).run(() -> call(command, repeat)) : call(command, repeat);
     }
 

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.script.Script;
 import java.time.Duration;
 import java.util.List;
 import redis.clients.jedis.AbstractPipeline;

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.flow.Backoff;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,8 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.List;
 
 /** Pipelines many calls of one script in one round trip, on a Redis Cluster in one per node. Stateless. */
@@ -25,7 +27,7 @@ public final class ScriptBatch {
         return run(redis, script, calls, Repeat.SAFE);
     }
 
-    static List<Object> run(RedisConnection redis, Script script, List<Call> calls, Repeat repeat) {
+    public static List<Object> run(RedisConnection redis, Script script, List<Call> calls, Repeat repeat) {
         if (calls.isEmpty()) {
             return List.of();
         }

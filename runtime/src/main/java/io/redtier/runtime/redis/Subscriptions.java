@@ -23,7 +23,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Runs the subscriptions of one Redis cluster, each over its own connection. Thread-safe. */
-final class Subscriptions {
+public final class Subscriptions {
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
     private final Set<SubscriberConnection> running = ConcurrentHashMap.newKeySet();
@@ -144,12 +144,12 @@ final class Subscriptions {
         return closed;
     }
 
-    static void end(JedisPubSub subscription) {
+    public static void end(JedisPubSub subscription) {
         act(subscription, JedisPubSub::unsubscribe);
     }
 
     /** One at a time, since all of them write to the same connection. */
-    static void act(JedisPubSub subscription, Consumer<JedisPubSub> command) {
+    public static void act(JedisPubSub subscription, Consumer<JedisPubSub> command) {
         synchronized (subscription) {
             try {
                 if (subscription.isSubscribed()) {

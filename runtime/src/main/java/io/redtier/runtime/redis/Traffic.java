@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.Set;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol.Command;

@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.ProcessPause;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.util.NoSuchElementException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

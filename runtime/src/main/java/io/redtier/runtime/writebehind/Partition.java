@@ -1,15 +1,15 @@
 package io.redtier.runtime.writebehind;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.isOne;
-import static io.redtier.runtime.redis.ScriptValues.text;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
+import static io.redtier.runtime.redis.script.ScriptValues.text;
 
 import io.redtier.runtime.contract.KeySchema;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptCall;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package io.redtier.runtime.writebehind;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.ScheduledCalls;
-import io.redtier.runtime.redis.ScriptCall;
-import io.redtier.runtime.redis.ScriptValues;
+import io.redtier.runtime.redis.script.ScriptCall;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;

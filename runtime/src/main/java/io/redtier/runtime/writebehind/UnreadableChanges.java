@@ -1,12 +1,12 @@
 package io.redtier.runtime.writebehind;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
 
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.json.UnreadableData;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.Script;
-import io.redtier.runtime.redis.ScriptValues;
+import io.redtier.runtime.redis.script.Script;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.redtier.runtime.cache.LabeledEntry;
+import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.graph.AllowedClasses;
 import io.redtier.runtime.graph.ObjectGraphs;
 import io.redtier.runtime.key.CacheKey;

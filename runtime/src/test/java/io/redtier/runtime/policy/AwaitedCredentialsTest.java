@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.PolicyDocument;
-import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import java.io.IOException;
 import java.nio.file.Files;

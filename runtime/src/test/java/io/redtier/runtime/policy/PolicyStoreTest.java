@@ -10,7 +10,7 @@ import io.redtier.runtime.contract.InstanceReport;
 import io.redtier.runtime.document.Features;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
-import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.policy.InstanceHeartbeat.PreviousConnection;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.file.Path;
 import java.time.Duration;

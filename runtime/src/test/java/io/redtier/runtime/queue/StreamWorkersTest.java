@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.json.PayloadFormat;
-import io.redtier.runtime.redis.PubSubNotifier;
+import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

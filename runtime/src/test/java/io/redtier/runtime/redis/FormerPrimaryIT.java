@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.invalidation.Target;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.file.Path;

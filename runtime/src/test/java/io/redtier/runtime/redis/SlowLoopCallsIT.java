@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.testredis.RedisServers;
 import io.redtier.testredis.SlowLink;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
 import io.redtier.testredis.RedisServers;

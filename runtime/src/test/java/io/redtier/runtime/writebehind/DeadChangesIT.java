@@ -1,7 +1,7 @@
 package io.redtier.runtime.writebehind;
 
-import static io.redtier.runtime.redis.ScriptValues.bytes;
-import static io.redtier.runtime.redis.ScriptValues.text;
+import static io.redtier.runtime.redis.script.ScriptValues.bytes;
+import static io.redtier.runtime.redis.script.ScriptValues.text;
 import static io.redtier.runtime.testing.Documents.CLUSTER;
 import static io.redtier.runtime.testing.Documents.products;
 import static io.redtier.runtime.testing.Documents.standalone;
@@ -14,8 +14,8 @@ import io.redtier.runtime.Cache;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.WriteBehindFullException;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import io.redtier.runtime.writebehind.Partition.Ended;

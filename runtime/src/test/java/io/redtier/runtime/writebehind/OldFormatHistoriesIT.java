@@ -5,8 +5,8 @@ import static io.redtier.runtime.testing.Documents.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.FirstFormatPartition;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.charset.StandardCharsets;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.Time;
-import io.redtier.runtime.redis.ConnectionSettings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.ScheduledCalls;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;

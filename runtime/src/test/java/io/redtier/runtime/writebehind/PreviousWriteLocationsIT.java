@@ -9,7 +9,7 @@ import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.policy.RecentCounts;
-import io.redtier.runtime.redis.ConnectionSettings;
+import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.OneRedis;
 import java.nio.file.Path;
 import java.time.Duration;

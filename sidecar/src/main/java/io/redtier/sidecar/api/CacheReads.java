@@ -9,7 +9,7 @@ import io.redtier.runtime.RawJson;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.ClaimedLease;
 import io.redtier.runtime.cache.PolicySteps;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.proxy.CacheSteps.Claim;

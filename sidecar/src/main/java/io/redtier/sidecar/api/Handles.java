@@ -6,7 +6,7 @@ import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.UnknownPolicyException;
 import io.redtier.runtime.cache.PolicySteps;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.proxy.ProxyCache;

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.api;
 
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.vertx.core.Future;
 import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;

@@ -3,7 +3,7 @@ package io.redtier.sidecar.api;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.UnpackLimit;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.proxy.CacheSteps.Found;

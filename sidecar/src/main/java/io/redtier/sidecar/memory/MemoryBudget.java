@@ -1,6 +1,6 @@
 package io.redtier.sidecar.memory;
 
-import io.redtier.runtime.cache.NearCacheBudget;
+import io.redtier.runtime.cache.near.NearCacheBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

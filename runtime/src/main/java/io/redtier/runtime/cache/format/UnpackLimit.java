@@ -1,0 +1,34 @@
+package io.redtier.runtime.cache.format;
+
+/** Decides how much memory the decompression of one entry may take. Only the sidecar sets such a limit. */
+@FunctionalInterface
+public interface UnpackLimit {
+    /**
+     * Returns the most bytes that decompression may give. It is not called for an entry without compressed data.
+     *
+     * @param declaredBytes the size that the entry states, which is wrong if the entry is damaged
+     */
+    long grant(long declaredBytes);
+
+    /** Returns the same limit for every entry. */
+    static UnpackLimit of(long bytes) {
+        return declaredBytes -> bytes;
+    }
+
+    /** An entry is larger than the limit. Unlike an unreadable entry, it stays in Redis, and is not a miss. */
+    final class ExceededException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final long bytes;
+
+        public ExceededException(long bytes) {
+            super("the cached value has " + bytes + " bytes after decompression", null, false, false);
+            this.bytes = bytes;
+        }
+
+        /** Returns the size after decompression, or a lower bound if the entry understates its size. */
+        public long bytes() {
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,3 @@
+/** The stored formats of cache entries (dev/stored-formats.md), and their codecs. */
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.redtier.runtime.cache.format;

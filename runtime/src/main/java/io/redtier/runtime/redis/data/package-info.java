@@ -1,0 +1,3 @@
+/** The data structures that applications use directly, under their key prefix. */
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.redtier.runtime.redis.data;
