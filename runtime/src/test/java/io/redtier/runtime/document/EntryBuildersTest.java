@@ -51,7 +51,13 @@ class EntryBuildersTest {
         LimitEntryBuilder limit = limit();
         List<Object> limitValues = setAll(LimitEntry.class, limit);
 
-        assertThat(components(cache.build().toBuilder().build())).isEqualTo(cacheValues);
+        CacheEntry onlyCopy = cache.build().toBuilder().build();
+        assertThat(onlyCopy.onlyCopy()).isTrue();
+        assertThat(onlyCopy.ttlJitterPercent()).isZero();
+        // The last component is onlyCopy, which would hide the jitter.
+        cacheValues.set(cacheValues.size() - 1, false);
+        assertThat(components(cache.onlyCopy(false).build().toBuilder().build()))
+                .isEqualTo(cacheValues);
         assertThat(components(limit.build().toBuilder().build())).isEqualTo(limitValues);
     }
 
