@@ -71,8 +71,7 @@ final class Replicas implements AutoCloseable {
     }
 
     /** @param lastFailure see {@link Failure#reason} */
-    private record Replica(
-            HostAndPort address, UnifiedJedis client, Breaker breaker, AtomicReference<String> lastFailure) {}
+    record Replica(HostAndPort address, UnifiedJedis client, Breaker breaker, AtomicReference<String> lastFailure) {}
 
     private record Watched(Connection connection, ReplicaOffsets offsets) {}
 
@@ -124,7 +123,7 @@ final class Replicas implements AutoCloseable {
         return null;
     }
 
-    private static <T> T ask(Replica replica, Function<UnifiedJedis, T> command) {
+    static <T> T ask(Replica replica, Function<UnifiedJedis, T> command) {
         long started = System.nanoTime();
         try {
             T reply = command.apply(replica.client);
