@@ -87,6 +87,7 @@
     <jedis.version>8.0.2</jedis.version>
     <caffeine.version>3.2.4</caffeine.version>
     <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
+    <jspecify.version>1.0.0</jspecify.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jboss-marshalling.version>2.3.0</jboss-marshalling.version>
     <resilience4j.version>2.3.0</resilience4j.version>
@@ -126,6 +127,7 @@
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <nullaway.version>0.12.12</nullaway.version>
     <antrun-plugin.version>3.1.0</antrun-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
     <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
@@ -526,6 +528,11 @@
                 <artifactId>error_prone_core</artifactId>
                 <version>${error-prone.version}</version>
               </path>
+              <path>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </path>
             </annotationProcessorPaths>
           </configuration>
         </plugin>
@@ -721,6 +728,8 @@
                     <!-- Errors: control flow, and tests that can't fail. -->
                     -Xep:AssertionFailureIgnored:ERROR -Xep:Finally:ERROR -Xep:MissingCasesInEnumSwitch:ERROR
                     -Xep:MissingFail:ERROR
+                    <!-- Errors: null, in the packages that are @NullMarked. -->
+                    -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true
                     <!-- Off: Javadoc here is for readers of the code, often only {@return ...} or tags. -->
                     -Xep:InvalidParam:OFF -Xep:MissingSummary:OFF
                     <!-- Off: taste. -->

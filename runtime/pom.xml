@@ -161,6 +161,13 @@
       <version>${jetbrains-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Marks what may be null, for NullAway. The library runs without it. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>${jspecify.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.redtier</groupId>
       <artifactId>redtier-testredis</artifactId>

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compresses JSON with gzip above a size. Compressed values are recognized by the first byte of gzip, which no JSON
@@ -17,7 +18,7 @@ final class Compression {
     private Compression() {}
 
     /** @param above compress what is longer, in bytes; null: nothing */
-    static byte[] pack(byte[] plain, Long above) throws IOException {
+    static byte[] pack(byte[] plain, @Nullable Long above) throws IOException {
         if (above == null || plain.length <= above) {
             return plain;
         }

@@ -2,6 +2,7 @@ package io.redtier.runtime.cache.format;
 
 import io.redtier.runtime.tag.EntryTags;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Metadata of a cached value. It is stored in front of the value, so that a hit stays one read.
@@ -11,7 +12,11 @@ import java.nio.ByteBuffer;
  * @param loadMillis duration of the load; negative for a value with its own TTL, see {@code EarlyRefresh.timing}
  * @param tags       null in a cache without tags; stored after the value, see {@link TaggedFormat}
  */
-public record EntryMetadata(long generation, long expiresAt, int loadMillis, EntryTags tags) {
+public record EntryMetadata(
+        long generation,
+        long expiresAt,
+        int loadMillis,
+        @Nullable EntryTags tags) {
     /** Of a value that was stored without metadata. */
     public static final EntryMetadata NONE = new EntryMetadata(0, 0, 0);
 
@@ -32,7 +37,7 @@ public record EntryMetadata(long generation, long expiresAt, int loadMillis, Ent
     }
 
     /** Returns metadata that tell the age of a value. */
-    public static EntryMetadata dated(long generation, long now, long ttlMillis, EntryTags tags) {
+    public static EntryMetadata dated(long generation, long now, long ttlMillis, @Nullable EntryTags tags) {
         int ttl = (int) (ttlMillis < COARSE_BIT ? ttlMillis : COARSE_BIT | Math.min(ttlMillis / 1000, COARSE_BIT - 1));
         return new EntryMetadata(generation, now + millis(ttl), HAS_TTL | ttl, tags);
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a JSON object to the fields of a Redis Hash and back. Each field holds JSON, and one more the {@link
@@ -36,7 +37,8 @@ public final class HashFields {
      *
      * @param object JSON of an object; null for a cached absence
      */
-    static List<byte[]> split(JsonFactory json, EntryMetadata metadata, byte[] object, Long compressAbove)
+    static List<byte[]> split(
+            JsonFactory json, EntryMetadata metadata, byte @Nullable [] object, @Nullable Long compressAbove)
             throws IOException {
         List<byte[]> parts = new ArrayList<>(List.of(METADATA, metadata.before(object == null ? ABSENT : PRESENT)));
         if (object == null) {
@@ -108,7 +110,7 @@ public final class HashFields {
     }
 
     /** The value of a field, or null. */
-    public static byte[] field(List<byte[]> parts, byte[] name) {
+    public static byte @Nullable [] field(List<byte[]> parts, byte[] name) {
         for (int i = 0; i + 1 < parts.size(); i += 2) {
             if (Arrays.equals(parts.get(i), name)) {
                 return parts.get(i + 1);

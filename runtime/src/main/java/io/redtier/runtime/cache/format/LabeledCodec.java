@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores labeled entries in format 2 of cached values (dev/stored-formats.md). JSON is stored as in format 1 and followed by its
@@ -29,22 +30,23 @@ public final class LabeledCodec implements EntryCodec<LabeledEntry> {
     private static final JsonFactory JSON = new JsonFactory();
 
     @Override
-    public boolean isAbsence(LabeledEntry entry) {
+    public boolean isAbsence(@Nullable LabeledEntry entry) {
         return entry == null || entry.isAbsence();
     }
 
     @Override
-    public Collection<String> tags(LabeledEntry entry) {
+    public Collection<String> tags(@Nullable LabeledEntry entry) {
         return entry == null ? List.of() : entry.tags();
     }
 
     @Override
-    public Duration ttl(LabeledEntry entry) {
+    public @Nullable Duration ttl(@Nullable LabeledEntry entry) {
         return entry == null ? null : entry.ttl();
     }
 
     @Override
-    public List<byte[]> encode(LabeledEntry entry, EntryMetadata metadata, Storage storage) throws IOException {
+    public @Nullable List<byte[]> encode(@Nullable LabeledEntry entry, EntryMetadata metadata, Storage storage)
+            throws IOException {
         if (entry == null) {
             return null;
         }
@@ -87,7 +89,7 @@ public final class LabeledCodec implements EntryCodec<LabeledEntry> {
     }
 
     @Override
-    public Decoded<LabeledEntry> decode(List<byte[]> parts) throws IOException {
+    public @Nullable Decoded<LabeledEntry> decode(List<byte[]> parts) throws IOException {
         if (parts.isEmpty()) {
             return null;
         }
@@ -95,7 +97,7 @@ public final class LabeledCodec implements EntryCodec<LabeledEntry> {
         if (head != null && EntryMetadata.isAtStartOfLabeled(head)) {
             return new Decoded<>(afterStamp(head), EntryMetadata.read(head));
         }
-        if (parts.size() > 1) {
+        if (head == null || parts.size() > 1) {
             return fromFields(parts);
         }
         boolean stamped = EntryMetadata.isAtStartOf(head);

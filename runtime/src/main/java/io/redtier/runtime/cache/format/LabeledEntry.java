@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache entry of a Spring or Quarkus application, still encoded.
@@ -15,7 +16,12 @@ import java.util.List;
  * @param tags  to store with the entry; empty in an entry that was read from Redis
  * @param ttl   the longest time to store the entry; null if only the policy limits it
  */
-public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<String> tags, Duration ttl) {
+public record LabeledEntry(
+        Form form,
+        byte[] label,
+        byte[] body,
+        Collection<String> tags,
+        @Nullable Duration ttl) {
     /** The most bytes of a body after decompression. */
     public static final int MAX_BODY = 64 << 20;
 
@@ -32,7 +38,7 @@ public record LabeledEntry(Form form, byte[] label, byte[] body, Collection<Stri
     }
 
     /** Returns the same entry with this TTL, which may be null. */
-    public LabeledEntry withTtl(Duration given) {
+    public LabeledEntry withTtl(@Nullable Duration given) {
         return new LabeledEntry(form, label, body, tags, given);
     }
 

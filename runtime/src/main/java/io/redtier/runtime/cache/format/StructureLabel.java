@@ -8,6 +8,7 @@ import io.redtier.runtime.key.Digests;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The label of the plain library's entries: a fingerprint of the type's structure, in whitespace after the JSON. Readers
@@ -65,7 +66,7 @@ final class StructureLabel {
      *
      * @return the name of that field; null if the Hash has no label
      */
-    byte[] appendToField(List<byte[]> parts, Long compressAbove) throws IOException {
+    byte @Nullable [] appendToField(List<byte[]> parts, @Nullable Long compressAbove) throws IOException {
         int last = parts.size() - 1;
         if (label.length == 0 || last == 1) {
             return null;
@@ -83,12 +84,12 @@ final class StructureLabel {
      *
      * @return the name of the field with a label; null if there is none, or labels are not checked
      */
-    byte[] checkFields(List<byte[]> parts) throws IOException {
+    byte @Nullable [] checkFields(List<byte[]> parts) throws IOException {
         byte[] labeled = checked ? checkFields(parts, false) : null;
         return labeled == null && checked ? checkFields(parts, true) : labeled;
     }
 
-    private byte[] checkFields(List<byte[]> parts, boolean compressed) throws IOException {
+    private byte @Nullable [] checkFields(List<byte[]> parts, boolean compressed) throws IOException {
         for (int i = 1; i < parts.size(); i += 2) {
             if (Compression.isPacked(parts.get(i)) == compressed
                     && !Arrays.equals(parts.get(i - 1), HashFields.METADATA)) {

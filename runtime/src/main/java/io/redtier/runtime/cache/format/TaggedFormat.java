@@ -1,5 +1,7 @@
 package io.redtier.runtime.cache.format;
 
+import static java.util.Objects.requireNonNull;
+
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.Storage;
 import io.redtier.runtime.tag.EntryTags;
@@ -8,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds tags to the entries of any codec, as format 3 of cached values (dev/stored-formats.md). The stamp has a negative generation,
@@ -21,8 +24,8 @@ public final class TaggedFormat {
     private TaggedFormat() {}
 
     /** As {@link EntryCodec#encode}, with the tags of the metadata if it has any. */
-    public static <T> List<byte[]> encode(EntryCodec<T> codec, T value, EntryMetadata metadata, Storage storage)
-            throws IOException {
+    public static <T> @Nullable List<byte[]> encode(
+            EntryCodec<T> codec, @Nullable T value, EntryMetadata metadata, Storage storage) throws IOException {
         EntryTags tags = metadata.tags();
         List<byte[]> plain = codec.encode(value, tags == null ? metadata : inverted(metadata, null), storage);
         if (tags == null || plain == null) {
@@ -41,18 +44,18 @@ public final class TaggedFormat {
     }
 
     /** Returns how many bytes the tags add to an entry. */
-    public static int length(EntryTags tags) {
+    public static int length(@Nullable EntryTags tags) {
         return tags == null ? 0 : FIXED_LENGTH + Long.BYTES * tags.hashes().length;
     }
 
     /** As {@link EntryCodec#decode}, for entries with or without tags. */
-    public static <T> Decoded<T> decode(EntryCodec<T> codec, List<byte[]> parts) throws IOException {
+    public static <T> @Nullable Decoded<T> decode(EntryCodec<T> codec, List<byte[]> parts) throws IOException {
         int index = headIndex(parts);
         if (index < 0 || !hasTags(parts.get(index))) {
             return codec.decode(parts);
         }
         Decoded<byte[]> head = split(parts.get(index));
-        Decoded<T> decoded = codec.decode(replaced(parts, index, head.value()));
+        Decoded<T> decoded = codec.decode(replaced(parts, index, requireNonNull(head.value())));
         return decoded == null ? null : new Decoded<>(decoded.value(), head.metadata());
     }
 
@@ -85,7 +88,7 @@ public final class TaggedFormat {
         return EntryMetadata.isAtStartOf(head) || EntryMetadata.isAtStartOfLabeled(head);
     }
 
-    private static EntryMetadata inverted(EntryMetadata metadata, EntryTags tags) {
+    private static EntryMetadata inverted(EntryMetadata metadata, @Nullable EntryTags tags) {
         return new EntryMetadata(-1 - metadata.generation(), metadata.expiresAt(), metadata.loadMillis(), tags);
     }
 

@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Decompresses the parts of one entry, which share an {@link UnpackLimit}. Not thread-safe. */
 public final class Unpacker {
@@ -30,7 +31,7 @@ public final class Unpacker {
      *
      * @param limit null for no limit
      */
-    static Unpacker of(List<byte[]> parts, UnpackLimit limit) {
+    static Unpacker of(List<byte[]> parts, @Nullable UnpackLimit limit) {
         if (limit == null) {
             return UNLIMITED;
         }

@@ -14,6 +14,7 @@ import io.redtier.runtime.json.WholeJson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes cached values: a String of JSON, or a Hash with a field for each property. Both may start with
@@ -26,8 +27,8 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     private final JavaType type;
     private final WholeJson<T> values;
     private final StructureLabel label;
-    private final UnpackLimit unpackLimit;
-    private volatile byte[] labeledField;
+    private final @Nullable UnpackLimit unpackLimit;
+    private volatile byte @Nullable [] labeledField;
 
     public ValueCodec(ObjectMapper json, JavaType type) {
         this.json = RawValues.mapperFor(type, json);
@@ -37,7 +38,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
         this.unpackLimit = null;
     }
 
-    private ValueCodec(ValueCodec<T> codec, UnpackLimit unpackLimit) {
+    private ValueCodec(ValueCodec<T> codec, @Nullable UnpackLimit unpackLimit) {
         this.json = codec.json;
         this.type = codec.type;
         this.values = codec.values;
@@ -46,12 +47,12 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     }
 
     @Override
-    public ValueCodec<T> unpacking(UnpackLimit limit) {
+    public ValueCodec<T> unpacking(@Nullable UnpackLimit limit) {
         return new ValueCodec<>(this, limit);
     }
 
     @Override
-    public UnpackLimit unpackLimit() {
+    public @Nullable UnpackLimit unpackLimit() {
         return unpackLimit;
     }
 
@@ -60,10 +61,10 @@ public final class ValueCodec<T> implements EntryCodec<T> {
      *
      * @param value null: the cache remembers that there is none
      */
-    public record Decoded<T>(T value, EntryMetadata metadata) {}
+    public record Decoded<T>(@Nullable T value, EntryMetadata metadata) {}
 
     @Override
-    public List<byte[]> encode(T value, EntryMetadata metadata, Storage storage) throws IOException {
+    public List<byte[]> encode(@Nullable T value, EntryMetadata metadata, Storage storage) throws IOException {
         byte[] plain = value == null ? NOTHING : values.write(value);
         if (storage.format() == Storage.Format.Hash) {
             return fields(value == null ? null : plain, metadata, storage);
@@ -72,7 +73,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
         return List.of(metadata.equals(EntryMetadata.NONE) ? packed : metadata.before(packed));
     }
 
-    private List<byte[]> fields(byte[] object, EntryMetadata metadata, Storage storage) throws IOException {
+    private List<byte[]> fields(byte @Nullable [] object, EntryMetadata metadata, Storage storage) throws IOException {
         List<byte[]> parts =
                 new ArrayList<>(HashFields.split(json.getFactory(), metadata, object, storage.compressAbove()));
         if (object != null) {
@@ -82,7 +83,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     }
 
     @Override
-    public Decoded<T> decode(List<byte[]> parts) throws IOException {
+    public @Nullable Decoded<T> decode(List<byte[]> parts) throws IOException {
         if (parts.isEmpty()) {
             return null;
         }
@@ -106,7 +107,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     }
 
     /** Returns the field that probably has the label of a Hash; null if that is unknown. */
-    public byte[] labeledField() {
+    public byte @Nullable [] labeledField() {
         return labeledField;
     }
 
@@ -121,12 +122,12 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     }
 
     /** Decodes a field of a stored Hash. */
-    public <F> F decodeField(byte[] stored, Class<F> fieldType) throws IOException {
+    public <F> @Nullable F decodeField(byte @Nullable [] stored, Class<F> fieldType) throws IOException {
         return stored == null ? null : read(Compression.unpack(stored, 0), json.readerFor(fieldType));
     }
 
     /** Returns a property of a decoded value, as {@link #decodeField} would from a Hash; null if there is no such property. */
-    public <F> F field(T value, String field, Class<F> fieldType) throws IOException {
+    public <F> @Nullable F field(T value, String field, Class<F> fieldType) throws IOException {
         byte[] object = value instanceof RawJson raw
                 ? raw.toBytes()
                 : json.writerFor(type).writeValueAsBytes(value);

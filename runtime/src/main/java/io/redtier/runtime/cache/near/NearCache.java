@@ -1,8 +1,9 @@
 package io.redtier.runtime.cache.near;
 
+import static java.util.Objects.requireNonNull;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.RemovalCause;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.Sized;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps values of one cache in the memory of this process. They are served only while a subscription delivers
@@ -70,7 +72,7 @@ public final class NearCache<T> {
                 .ticker(recentTime::get)
                 // Maintenance is short; waking a thread for it would cost each reader more.
                 .executor(Runnable::run)
-                .removalListener((String key, Entry<T> entry, RemovalCause cause) -> count(-size(key, entry)))
+                .removalListener((key, entry, cause) -> count(-size(requireNonNull(key), requireNonNull(entry))))
                 .build();
     }
 
@@ -104,7 +106,7 @@ public final class NearCache<T> {
         entries.invalidateAll();
     }
 
-    private static int weight(Object value) {
+    private static int weight(@Nullable Object value) {
         return value instanceof Sized sized ? 1 + sized.bytes() / SHARE : 1;
     }
 
@@ -117,13 +119,14 @@ public final class NearCache<T> {
      * @param freshUntil until when it may be served
      * @param until      until when it may be served while Redis is unavailable
      */
-    public record Entry<V>(Lookup<V> hit, long generation, EntryTags tags, long gaps, long freshUntil, long until) {}
+    public record Entry<V>(
+            Lookup<V> hit, long generation, @Nullable EntryTags tags, long gaps, long freshUntil, long until) {}
 
     /** Detects invalidations between a read of Redis and {@link #put}. */
     public record Mark(long changes, long gaps) {}
 
     /** A value that may be served, or null. */
-    public Entry<T> fresh(String key, long generation) {
+    public @Nullable Entry<T> fresh(String key, long generation) {
         long now = now();
         Entry<T> entry = entries.getIfPresent(key);
         if (entry == null || !enabled || entry.gaps() != gaps || entry.generation() < generation) {
@@ -133,7 +136,7 @@ public final class NearCache<T> {
     }
 
     /** A value that may be served while Redis is unavailable, or null. */
-    public Entry<T> stale(String key, long generation) {
+    public @Nullable Entry<T> stale(String key, long generation) {
         Entry<T> entry = entries.getIfPresent(key);
         return entry == null || entry.generation() < generation || now() - entry.until() >= 0 ? null : entry;
     }

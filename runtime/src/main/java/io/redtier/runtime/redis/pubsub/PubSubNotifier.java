@@ -1,5 +1,7 @@
 package io.redtier.runtime.redis.pubsub;
 
+import static java.util.Objects.requireNonNull;
+
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.pubsub.Subscription.Topic;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wakes callers that wait for a message on a channel; its text names what they wait for. All channels of a Redis share
@@ -73,7 +76,7 @@ public final class PubSubNotifier implements AutoCloseable {
                 boolean unused = entry.getValue().isUnused(() -> isLastChannel(entry.getKey()));
                 if (unused) {
                     Topic topic = entry.getKey();
-                    subscriptions.get(topic.redis()).remove(topic.channel());
+                    requireNonNull(subscriptions.get(topic.redis())).remove(topic.channel());
                 }
                 return unused;
             });
@@ -135,7 +138,7 @@ public final class PubSubNotifier implements AutoCloseable {
         private final Runnable onWake;
         private final Semaphore signal = new Semaphore(0);
         /** Guarded by the channel. */
-        private Object handed;
+        private @Nullable Object handed;
 
         private Wait(Channel channel, String subject, boolean first, Runnable onWake) {
             this.channel = channel;
@@ -152,7 +155,7 @@ public final class PubSubNotifier implements AutoCloseable {
         /**
          * What it was given by {@link PubSubNotifier#hand}, once; else null. After it was closed nothing more comes.
          */
-        public Object handed() {
+        public @Nullable Object handed() {
             synchronized (channel) {
                 Object what = handed;
                 handed = null;

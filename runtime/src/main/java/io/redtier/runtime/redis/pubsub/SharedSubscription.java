@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.JedisPubSub;
@@ -36,7 +37,7 @@ final class SharedSubscription implements AutoCloseable {
 
     private final Set<String> confirmed = new LinkedHashSet<>();
     private final Map<String, Long> refused = new HashMap<>();
-    private JedisPubSub current;
+    private @Nullable JedisPubSub current;
     /** Zero while no thread runs. */
     private CountDownLatch running = new CountDownLatch(0);
 
@@ -102,7 +103,7 @@ final class SharedSubscription implements AutoCloseable {
     }
 
     /** The channel to start with, "" if all are refused; null if there is none, and the thread ends. */
-    private synchronized String begin() {
+    private synchronized @Nullable String begin() {
         if (closed || listeners.isEmpty()) {
             running.countDown();
             return null;
@@ -119,7 +120,7 @@ final class SharedSubscription implements AutoCloseable {
         return first;
     }
 
-    private synchronized void refuse(String reason) {
+    private synchronized void refuse(@Nullable String reason) {
         unconfirmed.stream().findFirst().ifPresent(channel -> {
             refused.put(channel, System.nanoTime());
             LOG.warn(
@@ -129,13 +130,13 @@ final class SharedSubscription implements AutoCloseable {
         });
     }
 
-    private synchronized Subscription.Listener confirm(String channel) {
+    private synchronized Subscription.@Nullable Listener confirm(String channel) {
         unconfirmed.remove(channel);
         confirmed.add(channel);
         return listeners.get(channel);
     }
 
-    private synchronized Subscription.Listener listener(String channel) {
+    private synchronized Subscription.@Nullable Listener listener(String channel) {
         return listeners.get(channel);
     }
 

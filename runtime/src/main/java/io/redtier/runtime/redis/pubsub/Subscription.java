@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.JedisPubSub;
@@ -26,10 +27,10 @@ public final class Subscription implements AutoCloseable {
     /** The backoff starts again after a subscription that has lasted this long. */
     private static final Duration STABLE = Duration.ofSeconds(5);
 
-    private final Supplier<Topic> topics;
+    private final Supplier<@Nullable Topic> topics;
     private final Listener listener;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile JedisPubSub current;
+    private volatile @Nullable JedisPubSub current;
 
     /** Called in the subscription's thread, one call after the other. */
     public interface Listener {
@@ -56,7 +57,7 @@ public final class Subscription implements AutoCloseable {
      */
     public record Topic(RedisConnection redis, String channel) {}
 
-    private Subscription(Supplier<Topic> topics, Listener listener) {
+    private Subscription(Supplier<@Nullable Topic> topics, Listener listener) {
         this.topics = topics;
         this.listener = listener;
     }
@@ -67,7 +68,7 @@ public final class Subscription implements AutoCloseable {
      * @param thread name of the thread
      * @param topics tells what to listen to each time a subscription is made; may throw, or return null to wait
      */
-    public static Subscription start(String thread, Supplier<Topic> topics, Listener listener) {
+    public static Subscription start(String thread, Supplier<@Nullable Topic> topics, Listener listener) {
         Subscription subscription = new Subscription(topics, listener);
         startLoop(thread, subscription::subscribe, subscription.closed);
         return subscription;

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis.script;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -14,18 +15,19 @@ public final class ScriptCall extends CommandObject<Object> {
     private final Script script;
     private final List<String> keys;
     private final List<byte[]> args;
-    private final ScriptMerge merge;
+    private final @Nullable ScriptMerge merge;
     private final boolean readOnly;
 
     /**
      * @param keys  of one slot, one or more
      * @param merge how it becomes one with others, or null if it is always sent by itself
      */
-    public ScriptCall(Script script, List<String> keys, List<byte[]> args, ScriptMerge merge) {
+    public ScriptCall(Script script, List<String> keys, List<byte[]> args, @Nullable ScriptMerge merge) {
         this(script, keys, args, merge, false);
     }
 
-    private ScriptCall(Script script, List<String> keys, List<byte[]> args, ScriptMerge merge, boolean readOnly) {
+    private ScriptCall(
+            Script script, List<String> keys, List<byte[]> args, @Nullable ScriptMerge merge, boolean readOnly) {
         super(null, BuilderFactory.RAW_OBJECT);
         this.script = script;
         this.keys = keys;
@@ -59,7 +61,7 @@ public final class ScriptCall extends CommandObject<Object> {
         return args;
     }
 
-    public ScriptMerge merge() {
+    public @Nullable ScriptMerge merge() {
         return merge;
     }
 

@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis.script;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Merges waiting calls of one script into one call. Only calls with equal merges are merged. Immutable. */
 public interface ScriptMerge {
@@ -22,6 +23,6 @@ public interface ScriptMerge {
          * @param reply to the merged call
          * @return null for a call that was not executed, so that it must be sent by itself
          */
-        List<Object> deal(Object reply);
+        List<@Nullable Object> deal(Object reply);
     }
 }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis.script;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Converts arguments and replies of scripts. Pure functions. */
 public final class ScriptValues {
@@ -17,12 +18,12 @@ public final class ScriptValues {
     }
 
     /** The text of a reply; null if there is none. */
-    public static String text(Object reply) {
+    public static @Nullable String text(@Nullable Object reply) {
         return reply == null ? null : new String((byte[]) reply, StandardCharsets.UTF_8);
     }
 
     /** Whether a reply is the number 1. */
-    public static boolean isOne(Object reply) {
+    public static boolean isOne(@Nullable Object reply) {
         return Long.valueOf(1).equals(reply);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.RedisCredentials;
 
@@ -29,7 +30,7 @@ public final class Binding {
     }
 
     /** The certificates that those of the nodes are verified by, in PEM; null if Java's own are meant. */
-    public String authorities() {
+    public @Nullable String authorities() {
         return read("ca.crt");
     }
 
@@ -46,7 +47,7 @@ public final class Binding {
         return new DefaultRedisCredentials(secret == null ? null : read(user), secret);
     }
 
-    private String read(String entry) {
+    private @Nullable String read(String entry) {
         String declared = settings.bindingEntries().apply(prefix + entry);
         if (declared != null) {
             return declared;

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis.settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings that all connections share.
@@ -19,14 +20,18 @@ public record ConnectionSettings(
         Duration commandTimeout,
         int maxConnections,
         boolean sharing,
-        Duration retryFor,
-        Function<String, String> bindingEntries) {
+        @Nullable Duration retryFor,
+        Function<String, @Nullable String> bindingEntries) {
     /** The start of an outage that calls wait through by default. A switchover is shorter. */
     public static final Duration SWITCHOVER = Duration.ofSeconds(5);
 
     /** Creates settings whose credentials are all in files. */
     public ConnectionSettings(
-            Path bindingDirectory, Duration commandTimeout, int maxConnections, boolean sharing, Duration retryFor) {
+            Path bindingDirectory,
+            Duration commandTimeout,
+            int maxConnections,
+            boolean sharing,
+            @Nullable Duration retryFor) {
         this(bindingDirectory, commandTimeout, maxConnections, sharing, retryFor, entry -> null);
     }
 

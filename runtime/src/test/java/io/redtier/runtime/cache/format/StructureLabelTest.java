@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache.format;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,8 +40,9 @@ class StructureLabelTest {
                 .encode(value, EntryMetadata.NONE, new Storage(format, 1 << 20, null));
     }
 
-    private static Object read(List<byte[]> parts, Class<?> type) throws IOException {
-        return new ValueCodec<>(JSON, JSON.constructType(type)).decode(parts).value();
+    private static @Nullable Object read(List<byte[]> parts, Class<?> type) throws IOException {
+        return requireNonNull(new ValueCodec<>(JSON, JSON.constructType(type)).decode(parts))
+                .value();
     }
 
     @ParameterizedTest

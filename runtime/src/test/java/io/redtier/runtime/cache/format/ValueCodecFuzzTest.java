@@ -1,6 +1,7 @@
 package io.redtier.runtime.cache.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -55,7 +56,7 @@ class ValueCodecFuzzTest {
         for (Storage.Format format : Storage.Format.values()) {
             if (format == Storage.Format.Json || value == null || fitsHash(JSON.readTree(input))) {
                 Decoded<RawJson> copy = RAW.decode(RAW.encode(value, STAMP, new Storage(format, 1 << 20, 64L)));
-                assertThat(tokens(copy.value())).isEqualTo(expected);
+                assertThat(tokens(requireNonNull(requireNonNull(copy).value()))).isEqualTo(expected);
                 assertThat(copy.metadata()).isEqualTo(STAMP);
             }
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,7 +25,11 @@ class ValueCodecTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final EntryMetadata STAMP = new EntryMetadata(1_795_000_000_000_001L, 1_795_000_000_123L, 250);
 
-    record Product(String id, BigDecimal price, List<String> tags, String note) {}
+    record Product(
+            String id,
+            BigDecimal price,
+            List<String> tags,
+            @Nullable String note) {}
 
     private static final Product LAMP =
             new Product("\"42\"", new BigDecimal("19.900000000000000001"), List.of("a", "b"), null);
@@ -33,7 +38,7 @@ class ValueCodecTest {
         return new ValueCodec<>(JSON, JSON.constructType(type));
     }
 
-    private static Storage storage(Storage.Format format, Long compressAbove) {
+    private static Storage storage(Storage.Format format, @Nullable Long compressAbove) {
         return new Storage(format, 1 << 20, compressAbove);
     }
 

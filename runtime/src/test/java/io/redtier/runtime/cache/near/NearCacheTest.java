@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache.near;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.cache.format.EntryMetadata;
@@ -28,7 +29,7 @@ class NearCacheTest {
         near.enable();
         near.put("42", near.mark("42"), LAMP, HOUR);
         pass(Duration.ofSeconds(29));
-        assertThat(near.fresh("42", 7).hit().value()).isEqualTo("lamp");
+        assertThat(requireNonNull(near.fresh("42", 7)).hit().value()).isEqualTo("lamp");
         pass(Duration.ofSeconds(2));
         assertThat(near.fresh("42", 7)).isNull();
         assertThat(near.stale("42", 7)).isNull();
@@ -69,7 +70,7 @@ class NearCacheTest {
         keeping.put("42", keeping.mark("42"), LAMP, HOUR);
         pass(Duration.ofSeconds(31));
         assertThat(keeping.fresh("42", 0)).isNull();
-        assertThat(keeping.stale("42", 0).hit().value()).isEqualTo("lamp");
+        assertThat(requireNonNull(keeping.stale("42", 0)).hit().value()).isEqualTo("lamp");
         pass(Duration.ofMinutes(10));
         assertThat(keeping.stale("42", 0)).isNull();
     }
