@@ -7,6 +7,7 @@ import io.redtier.runtime.document.Workload;
 import io.redtier.runtime.recording.Recordings;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.Script;
 import io.redtier.runtime.redis.script.ScriptValues;
 import java.nio.charset.StandardCharsets;
@@ -101,8 +102,7 @@ final class InstanceHeartbeat {
             try {
                 return ScriptValues.text(next.get(idKey));
             } catch (RedisUnavailableException e) {
-                if (e.getCause() != null
-                        && String.valueOf(e.getCause().getMessage()).startsWith("NOPERM")) {
+                if (Failure.of(e).reply().startsWith("NOPERM")) {
                     // Our ACL user may no longer read the previous keys. Asking again would not help.
                     return null;
                 }

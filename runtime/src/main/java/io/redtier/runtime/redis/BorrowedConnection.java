@@ -2,6 +2,9 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.ReplyStream;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -21,17 +24,36 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
 record BorrowedConnection(Connection connection, Runnable returned) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BorrowedConnection.class);
+    private static final int MAX_INTERRUPTS = 3;
+
     /** @param connections gives one that goes back by being closed */
     static BorrowedConnection of(Supplier<Connection> connections) {
         return of(connections, () -> {});
     }
 
-    /** @param returned runs after the connection is back in its pool */
+    /**
+     * Borrows a connection even if the thread is interrupted meanwhile.
+     *
+     * @param returned runs after the connection is back in its pool
+     */
     static BorrowedConnection of(Supplier<Connection> connections, Runnable returned) {
+        boolean interrupted = false;
         try {
-            return new BorrowedConnection(ReplyStream.install(CallerFailures.borrow(connections)), returned);
-        } catch (JedisConnectionException e) {
-            throw new NotSentException(e.getMessage(), e);
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return new BorrowedConnection(ReplyStream.install(connections.get()), returned);
+                } catch (JedisException e) {
+                    Failure failure = Failure.of(e);
+                    if (failure.cause() != Cause.CALLER || attempt == MAX_INTERRUPTS) {
+                        throw failure.delivery() == Delivery.UNKNOWN ? failure.as(Delivery.NOT_SENT) : e;
+                    }
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -90,8 +112,7 @@ record BorrowedConnection(Connection connection, Runnable returned) implements A
             try {
                 connection.close();
             } catch (JedisException e) {
-                // The pool could not replace a broken connection. As the call's failure, this would mean that nothing
-                // was sent.
+                // The pool could not replace a broken connection, which says nothing about the call.
                 LOG.debug("could not return a connection to its pool", e);
             } finally {
                 returned.run();

@@ -1,5 +1,7 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Pipelines many commands in one round trip, on a Redis Cluster in one per node. The keys of each command are in one
- * slot. Some commands may be sent twice, if one of them reaches the wrong node. The reply lists theirs in order, with
+ * slot. The reply lists theirs in order, with
  * a {@link JedisException} where a command was refused or its node failed. Immutable.
  */
 final class BulkCall extends CommandObject<List<Object>> {
@@ -67,8 +69,10 @@ final class BulkCall extends CommandObject<List<Object>> {
             try {
                 replies.add(call.command().getBuilder().build(call.result()));
             } catch (JedisException e) {
-                if (!Failure.of(e).isAnswer()) {
-                    throw e;
+                Failure failure = Failure.of(e);
+                if (!failure.isAnswer()) {
+                    // A primary can be demoted after it has run the first commands.
+                    throw calls.stream().allMatch(QueuedCall::isRepeatable) ? e : failure.as(Delivery.UNKNOWN);
                 }
                 replies.add(e);
             }

@@ -2,6 +2,9 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.Backoff;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +43,7 @@ final class ClientSupervisor implements AutoCloseable {
 
     private final String cluster;
     private final Supplier<Client> factory;
-    private final Breaker breaker;
+    private final NodeHealth health;
     private final Subscriptions subscriptions;
     private final ScheduledExecutorService worker;
     private final Object monitor = new Object();
@@ -61,10 +64,10 @@ final class ClientSupervisor implements AutoCloseable {
     private boolean kept;
 
     /** @param factory makes a client; may throw and may block for a while */
-    ClientSupervisor(String cluster, Supplier<Client> factory, Breaker breaker, Subscriptions subscriptions) {
+    ClientSupervisor(String cluster, Supplier<Client> factory, NodeHealth health, Subscriptions subscriptions) {
         this.cluster = cluster;
         this.factory = factory;
-        this.breaker = breaker;
+        this.health = health;
         this.subscriptions = subscriptions;
         this.worker = Executors.newSingleThreadScheduledExecutor(
                 task -> DaemonThreads.create(task, "redtier-connect-" + cluster));
@@ -123,9 +126,9 @@ final class ClientSupervisor implements AutoCloseable {
             // Without a client the cause only repeats why the last attempt failed.
             lastError = String.valueOf(cause.getMessage());
         }
-        raise(Failure.isTimeout(cause) ? Doubt.SILENCE : Doubt.FAILURE);
+        raise(Failure.of(cause).isSilence() ? Doubt.SILENCE : Doubt.FAILURE);
         // During a known pause, the periodic check is often enough.
-        if (!WritePause.hasCaused(cause)) {
+        if (Failure.of(cause).cause() != Cause.WRITES_PAUSED) {
             startRepair();
         }
     }
@@ -200,7 +203,7 @@ final class ClientSupervisor implements AutoCloseable {
 
     private void check() {
         try {
-            if (!breaker.isClosed()) {
+            if (!health.isClosed()) {
                 raise(Doubt.SILENCE);
             }
             Transfer.abortOverdue(Duration.ofMillis(INTERVAL_MILLIS));
@@ -222,7 +225,7 @@ final class ClientSupervisor implements AutoCloseable {
         if (client != null && outage == null && client.hasMoved()) {
             takeDoubt();
             client = client.moved();
-            breaker.reset();
+            health.reset();
             subscriptions.leaveFailedNodes(primaries);
         }
     }
@@ -252,7 +255,7 @@ final class ClientSupervisor implements AutoCloseable {
             outage = null;
             kept = working == client;
             if (kept) {
-                breaker.reset();
+                health.reset();
             } else {
                 install(working);
             }
@@ -260,6 +263,7 @@ final class ClientSupervisor implements AutoCloseable {
             // The next attempt may succeed: no exception may end this task.
             raise(Doubt.FAILURE);
             lastError = String.valueOf(e.getMessage());
+            health.probeFailed();
             Primaries located = reconnect.located();
             primaries = located == null ? primaries : located;
             outage =
@@ -284,7 +288,7 @@ final class ClientSupervisor implements AutoCloseable {
         if (closed) {
             Reconnect.closeQuietly(fresh);
         }
-        breaker.reset();
+        health.reset();
         Reconnect.closeQuietly(old);
         subscriptions.disconnect(node -> true);
         if (old != null) {

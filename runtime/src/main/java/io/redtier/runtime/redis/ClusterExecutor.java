@@ -1,5 +1,10 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.Failure.Delivery;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.script.HashSlots;
 import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -8,7 +13,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,11 +26,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisAskDataException;
 import redis.clients.jedis.exceptions.JedisClusterException;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisMovedDataException;
-import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 
@@ -62,7 +64,7 @@ final class ClusterExecutor implements CommandExecutor {
         monitor.start();
     }
 
-    private record Node(HostAndPort address, Breaker breaker, NodeCalls calls, IdleCheck idle) {}
+    private record Node(HostAndPort address, NodeHealth health, NodeCalls calls, IdleCheck idle) {}
 
     @Override
     @SuppressWarnings("unchecked")
@@ -79,12 +81,12 @@ final class ClusterExecutor implements CommandExecutor {
         HostAndPort address = cluster.getNode(slot);
         if (address == null) {
             monitor.refreshSoon();
-            throw new NodeFailedException("no Redis node serves slot " + slot);
+            throw CallFailedException.shardUnavailable("no Redis node serves slot " + slot);
         }
         try {
             checkBeforeWrite(node(address), command);
             return executeWithRedirections(command, slot, address);
-        } catch (NodeFailedException e) {
+        } catch (CallFailedException e) {
             HostAndPort successor = successor(command, slot, address, e);
             if (successor == null) {
                 throw e;
@@ -95,26 +97,23 @@ final class ClusterExecutor implements CommandExecutor {
 
     /** Pings an idle node before a write, because a write cannot be repeated after its connection has failed. */
     private void checkBeforeWrite(Node node, CommandObject<?> command) {
-        if (!node.idle.isIdle()
-                || Traffic.of(command) == Traffic.READ
-                || nodes.hasFailedProbe(node.address.toString())) {
+        if (!node.idle.isIdle() || Traffic.of(command) == Traffic.READ || node.health.isDown()) {
             return;
         }
         try {
             executeAlone(node, PING);
-        } catch (NodeFailedException e) {
-            throw e.getCause() instanceof JedisConnectionException cause
-                    ? new NodeFailedException(node.address.toString(), new NotSentException(cause.getMessage(), cause))
-                    : e;
         } catch (JedisDataException e) {
             // The node is there, and the write gets its own reply.
             node.idle.answered(System.nanoTime());
+        } catch (JedisException e) {
+            throw Failure.of(e).as(Delivery.NOT_SENT);
         }
     }
 
     /** Returns the new owner on which a failed read or an unsent write can be repeated, or null. */
-    private HostAndPort successor(CommandObject<?> command, int slot, HostAndPort failed, JedisException failure) {
-        if (Traffic.of(command) != Traffic.READ && !(failure.getCause() instanceof NotSentException)) {
+    private HostAndPort successor(CommandObject<?> command, int slot, HostAndPort failed, JedisException error) {
+        Failure failure = Failure.of(error);
+        if (!failure.ofShard() || (Traffic.of(command) != Traffic.READ && failure.delivery() != Delivery.NOT_SENT)) {
             return null;
         }
         node(failed)
@@ -184,8 +183,7 @@ final class ClusterExecutor implements CommandExecutor {
             } catch (JedisException e) {
                 for (int index : indexes) {
                     CommandObject<?> command = commands.get(index);
-                    boolean moved = e instanceof NodeFailedException
-                            && successor(command, HashSlots.of(command), address, e) != null;
+                    boolean moved = successor(command, HashSlots.of(command), address, e) != null;
                     replies[index] = moved ? executeOrFail(command) : e;
                 }
             }
@@ -203,9 +201,7 @@ final class ClusterExecutor implements CommandExecutor {
 
     /** Returns whether a command of a pipeline had no effect, and failed in a way that a single call handles. */
     private static boolean needsOwnCall(Object reply) {
-        return reply instanceof JedisRedirectionException
-                || reply instanceof JedisClusterException
-                || reply instanceof JedisDataException error && (isTryAgain(error) || Failure.isNodeUnusable(error));
+        return reply instanceof JedisDataException error && Failure.of(error).cause() == Cause.REDIRECTED;
     }
 
     private static boolean isTryAgain(JedisDataException e) {
@@ -221,7 +217,7 @@ final class ClusterExecutor implements CommandExecutor {
                         name,
                         created -> new Node(
                                 address,
-                                nodes.breaker(created),
+                                nodes.health(created),
                                 new NodeCalls(() -> cluster.getConnection(address), settings, true),
                                 new IdleCheck()));
     }
@@ -252,52 +248,32 @@ final class ClusterExecutor implements CommandExecutor {
 
     private <T> T guarded(Node node, CommandObject<?> command, Supplier<T> call) {
         boolean read = Traffic.of(command) == Traffic.READ;
-        if (!node.breaker.permits(read)) {
+        if (!node.health.permits(read)) {
             monitor.refreshSoon();
-            throw new NodeFailedException("calls to node " + node.address + " are suspended after failures");
+            throw CallFailedException.shardUnavailable(
+                    "calls to node " + node.address + " are suspended after failures");
         }
         long started = System.nanoTime();
         try {
             T reply = call.get();
             node.idle.answered(started);
-            node.breaker.succeeded(started);
+            node.health.succeeded(started);
             return reply;
-        } catch (JedisClusterException e) {
-            // CLUSTERDOWN: the slot has no owner until a replica is promoted. The node itself is healthy.
-            node.breaker.succeeded(started);
-            monitor.refreshSoon();
-            throw new NodeFailedException(node.address.toString(), e);
-        } catch (JedisDataException e) {
-            if (Failure.isNodeUnusable(e)) {
-                // Such as LOADING or WRONGPASS. A new client would only interrupt the calls to the other nodes.
-                failed(node, started, e, read);
-                throw new NodeFailedException(node.address.toString(), e);
-            }
-            node.breaker.succeeded(started);
-            throw e;
-        } catch (JedisException e) {
-            if (e.getCause() instanceof NoSuchElementException || CallerFailures.isCausedByCaller(e)) {
-                node.breaker.abstained();
+        } catch (JedisException | IllegalStateException e) {
+            Failure failure = Failure.of(e);
+            if (node.health.failed(failure, started, read)) {
+                discardIdleConnections(node, started);
+            } else if (!(e instanceof JedisClusterException)) {
+                // After CLUSTERDOWN the node is healthy too, but its slot may get a new owner.
                 throw e;
             }
-            failed(node, started, e, read);
-            throw e instanceof JedisConnectionException ? new NodeFailedException(node.address.toString(), e) : e;
+            monitor.refreshSoon();
+            throw failure.onShard(node.address.toString());
         } catch (RuntimeException | Error e) {
             // Otherwise it would keep the permission of a probe.
-            node.breaker.abstained();
+            node.health.abstained();
             throw e;
         }
-    }
-
-    private void failed(Node node, long started, JedisException cause, boolean read) {
-        if (WritePause.hasCaused(cause) && !nodes.hasFailedProbe(node.address.toString())) {
-            node.breaker.abstained();
-        } else {
-            node.breaker.failed(started, cause, read);
-        }
-        nodes.callFailed(node.address.toString(), cause);
-        discardIdleConnections(node, started);
-        monitor.refreshSoon();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.CallFailedException;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Set;
@@ -74,7 +75,7 @@ final class ClusterMonitor implements AutoCloseable {
 
     /** Waits up to {@code maxWait} for a new slot map, unless the failed node is already known to be down. */
     void awaitRefresh(HostAndPort failed, Duration maxWait) {
-        if (!nodes.hasFailedProbe(failed.toString())) {
+        if (!nodes.health(failed.toString()).isDown()) {
             refreshNow()
                     .copy()
                     .completeOnTimeout(null, maxWait.toNanos(), TimeUnit.NANOSECONDS)
@@ -133,12 +134,14 @@ final class ClusterMonitor implements AutoCloseable {
         }
         try {
             ping.accept(HostAndPort.from(node));
-            nodes.probeSucceeded(node);
+            nodes.health(node).probeSucceeded();
         } catch (JedisDataException e) {
             // Such as MISCONF or BUSY: the node responds.
-            nodes.probeSucceeded(node);
-        } catch (NodeFailedException e) {
-            nodes.probeFailed(node);
+            nodes.health(node).probeSucceeded();
+        } catch (CallFailedException e) {
+            if (e.failure().ofShard()) {
+                nodes.health(node).probeFailed();
+            }
             LOG.debug("node {} is still down", node, e);
         } catch (RuntimeException | Error e) {
             LOG.debug("could not probe node {}", node, e);

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
+import io.redtier.runtime.redis.health.NodeHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,11 +12,11 @@ record ConnectionHealth(
         String cluster,
         ClusterEntry entry,
         ClientSupervisor supervisor,
-        Breaker breaker,
+        NodeHealth primary,
         ClusterNodes nodes,
         Replicas replicas) {
     boolean isReachable() {
-        return supervisor.isConnected() && supervisor.outage() == null && breaker.isClosed() && nodes.allHealthy();
+        return supervisor.isConnected() && supervisor.outage() == null && primary.isClosed() && nodes.allHealthy();
     }
 
     List<UnusableNode> unusableNodes() {

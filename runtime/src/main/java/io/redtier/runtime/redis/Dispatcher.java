@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.redis.flow.ProcessPause;
 import io.redtier.runtime.redis.flow.RoundTripTime;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.health.CallFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +158,7 @@ final class Dispatcher {
             turn += pause;
             end += pause;
             if (now - turn >= 0 && own.giveUp()) {
-                throw WriteConnections.exhausted();
+                throw CallFailedException.noFreeConnection();
             }
             if (now - end >= 0 && own.isTaken()) {
                 // The sender should have timed out; if it hangs, its callers must not.
@@ -272,7 +273,7 @@ final class Dispatcher {
         }
         for (QueuedCall call : queue) {
             if (call.slept(now) >= timeout.toNanos() / 4 && call.take()) {
-                call.failed(WriteConnections.exhausted());
+                call.failed(CallFailedException.noFreeConnection());
                 call.wake();
             }
         }

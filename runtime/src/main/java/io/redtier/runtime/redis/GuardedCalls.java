@@ -3,12 +3,15 @@ package io.redtier.runtime.redis;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.Failure.Delivery;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
-import java.util.NoSuchElementException;
 import java.util.function.Function;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -19,143 +22,114 @@ final class GuardedCalls {
     private final String cluster;
     private final ConnectionSettings settings;
     private final MeterRegistry meters;
-    private final Breaker breaker;
+    private final NodeHealth health;
     private final ClientSupervisor supervisor;
 
     GuardedCalls(
             String cluster,
             ConnectionSettings settings,
             MeterRegistry meters,
-            Breaker breaker,
+            NodeHealth health,
             ClientSupervisor supervisor) {
         this.cluster = cluster;
         this.settings = settings;
         this.meters = meters;
-        this.breaker = breaker;
+        this.health = health;
         this.supervisor = supervisor;
     }
 
     /** Makes a call, without waiting through an outage. */
     <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
-        if (!breaker.permits(repeat.reads() && supervisor.outage() == null)) {
+        if (!health.permits(repeat.reads())) {
             throw unavailable("calls are suspended after failures: " + supervisor.lastError(), null);
         }
         long started = System.nanoTime();
-        try {
-            T reply = attempt(command, repeat, started);
-            breaker.succeeded(started);
-            return reply;
-        } catch (NodeFailedException e) {
-            breaker.abstained();
-            throw unavailable(e.getMessage(), e);
-        } catch (Answered e) {
-            breaker.succeeded(started);
-            throw unavailable(e.getCause().getMessage(), e.getCause());
-        } catch (OfFormerClient e) {
-            breaker.abstained();
-            throw unavailable(e.getCause().getMessage(), e.getCause());
-        } catch (JedisException | IllegalStateException e) {
-            throw failed(e, started, repeat.reads());
-        } catch (RuntimeException | Error e) {
-            // Caused by the caller, such as an argument out of range.
-            breaker.abstained();
-            throw e;
-        }
-    }
-
-    private RedisUnavailableException failed(RuntimeException e, long started, boolean read) {
-        if (e.getCause() instanceof NoSuchElementException) {
-            breaker.abstained();
-            return unavailable(
-                    settings.sharing()
-                            ? "timed out waiting for earlier calls"
-                            : "all " + settings.maxConnections() + " connections are in use; increase maxConnections",
-                    e);
-        }
-        if (CallerFailures.isCausedByCaller(e)) {
-            breaker.abstained();
-            return unavailable("the call was aborted by an interrupt or an error in its thread", e);
-        }
-        if (WritePause.hasCaused(e) && supervisor.outage() == null) {
-            // An open breaker would still reject writes after the pause.
-            breaker.abstained();
-        } else {
-            breaker.failed(started, e, read);
-        }
-        supervisor.suspect(e);
-        return unavailable(e.getMessage(), e);
-    }
-
-    /** Returns whether calls are permitted, and no failure has cast doubt on the client. */
-    boolean isHealthy() {
-        return breaker.isClosed() && supervisor.isTrusted();
-    }
-
-    /** Records the success of a call that was made while {@link #isHealthy}. */
-    void succeeded(long started) {
-        breaker.succeeded(started);
-    }
-
-    /** Records a failure, and starts to reconnect. Does not block. */
-    void connectionFailed(long started, RuntimeException cause) {
-        breaker.failed(started, cause, false);
-        supervisor.suspect(cause);
-    }
-
-    private <T> T attempt(Function<UnifiedJedis, T> command, Repeat repeat, long started) {
         Client client = supervisor.client(settings.commandTimeout());
         if (client == null) {
-            throw new NotSentException("not connected: " + supervisor.lastError(), null);
+            String message = "not connected: " + supervisor.lastError();
+            Failure failure = new CallFailedException(Delivery.NOT_SENT, Cause.CONNECTION_LOST, message).failure();
+            failed(failure, started, repeat.reads());
+            throw unavailable(failure);
         }
-        try {
-            return apply(command, client);
-        } catch (JedisException e) {
-            boolean exhausted = e.getCause() instanceof NoSuchElementException;
-            boolean own = CallerFailures.isCausedByCaller(e);
-            boolean again = !exhausted
-                    && !(own && Thread.currentThread().isInterrupted())
-                    && (repeat.isIdempotent() || Failure.of(e) == Failure.NOT_EXECUTED);
-            Duration left = settings.commandTimeout().minusNanos(System.nanoTime() - started);
-            boolean replaced = !client.equals(supervisor.client(Duration.ZERO));
-            if (!again || left.isNegative()) {
-                throw replaced ? new OfFormerClient(e) : e;
+        boolean last = false;
+        while (true) {
+            Failure failure;
+            try {
+                T reply = command.apply(client.jedis());
+                health.succeeded(started);
+                return reply;
+            } catch (JedisException | IllegalStateException e) {
+                failure = Failure.of(e);
+            } catch (RuntimeException | Error e) {
+                // Caused by the caller, such as an argument out of range.
+                health.abstained();
+                throw e;
             }
-            if (!(e instanceof NodeFailedException) && !own && !replaced) {
-                supervisor.suspect(e);
-                supervisor.awaitRepair(left);
-            }
-            Client repaired = supervisor.client(Duration.ZERO);
+            Client next = clientForRetry(client, failure, repeat, started, last);
             // A switchover can close the connections of the new client too.
-            return repeat.reads() && !client.equals(repaired)
-                    ? attempt(command, repeat, started)
-                    : apply(command, repaired);
+            last = !repeat.reads() || client.equals(next);
+            client = next;
         }
     }
 
-    private static <T> T apply(Function<UnifiedJedis, T> command, Client client) {
-        try {
-            return command.apply(client.jedis());
-        } catch (JedisDataException e) {
-            throw Failure.of(e).isAnswer() ? new Answered(e) : e;
+    /** Returns the client for the next attempt. If there is to be none, records the failure and throws it. */
+    private Client clientForRetry(Client used, Failure failure, Repeat repeat, long started, boolean last) {
+        boolean ofCaller = failure.cause() == Cause.CALLER;
+        // The failure of a replaced client says nothing about its successor.
+        boolean replaced = !used.equals(supervisor.client(Duration.ZERO));
+        Duration left = settings.commandTimeout().minusNanos(System.nanoTime() - started);
+        if (last
+                || left.isNegative()
+                || !failure.permitsImmediateRetry(repeat.isIdempotent())
+                || (ofCaller && Thread.currentThread().isInterrupted())) {
+            if (replaced) {
+                health.abstained();
+            } else {
+                failed(failure, started, repeat.reads());
+            }
+            throw unavailable(failure);
         }
+        if (!failure.ofShard() && !ofCaller && !replaced) {
+            supervisor.suspect(failure.error());
+            supervisor.awaitRepair(left);
+        }
+        return supervisor.client(Duration.ZERO);
+    }
+
+    /** Returns whether such calls may bypass this class. A write pause casts doubt on the client, but reads go on. */
+    boolean isTrusted(boolean read) {
+        return health.isTrusted(read) && (read ? supervisor.isConnected() : supervisor.isTrusted());
+    }
+
+    /** Records the success of a call that was made while {@link #isTrusted}. */
+    void succeeded(long started) {
+        health.succeeded(started);
+    }
+
+    /** Records a failure, and starts to reconnect if it casts doubt on the client. Does not block. */
+    void failed(Failure failure, long started, boolean read) {
+        if (health.failed(failure, started, read)) {
+            supervisor.suspect(failure.error());
+        }
+    }
+
+    /** Counts an error, and returns the exception for the caller. */
+    RedisUnavailableException unavailable(Failure failure) {
+        String reason =
+                switch (failure.cause()) {
+                    case NO_FREE_CONNECTION ->
+                        settings.sharing()
+                                ? "timed out waiting for earlier calls"
+                                : "all " + settings.maxConnections()
+                                        + " connections are in use; increase maxConnections";
+                    case CALLER -> "the call was aborted by an interrupt or an error in its thread";
+                    default -> failure.error().getMessage();
+                };
+        return unavailable(reason, failure.error());
     }
 
     RedisUnavailableException unavailable(String reason, Throwable cause) {
         meters.counter("redtier.redis.errors", "cluster", cluster).increment();
         return new RedisUnavailableException(cluster, reason, cause);
-    }
-
-    /** The failure of a client that was replaced meanwhile, which says nothing about its successor. */
-    private static final class OfFormerClient extends RuntimeException {
-        OfFormerClient(JedisException cause) {
-            super(cause);
-        }
-    }
-
-    /** An error reply of a healthy server. */
-    private static final class Answered extends RuntimeException {
-        Answered(JedisDataException cause) {
-            super(cause);
-        }
     }
 }

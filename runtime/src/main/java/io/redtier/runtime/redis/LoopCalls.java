@@ -84,16 +84,17 @@ public final class LoopCalls implements AutoCloseable {
 
     private boolean send(
             RedisConnection redis, String key, CommandObject<?> command, int bytes, Consumer<Object> then) {
-        Route route = closed ? null : redis.loopRoutes().find(key);
+        boolean read = !(command instanceof ScriptCall);
+        Route route = closed ? null : redis.loopRoutes().find(key, read);
         if (route == null) {
             return false;
         }
         Map<Route, LoopConnection> reads = bytes < CallSizes.LARGE_CALL ? forReads : forLargeReads;
-        Map<Route, LoopConnection> connections = command instanceof ScriptCall ? forScripts : reads;
+        Map<Route, LoopConnection> connections = read ? reads : forScripts;
         LoopConnection connection = connections.get(route);
         if (connection == null) {
             connection = new LoopConnection(
-                    loop, redis.loopRoutes(), route, this::sendSoon, () -> connections.remove(route));
+                    loop, redis.loopRoutes(), route, read, this::sendSoon, () -> connections.remove(route));
             connections.put(route, connection);
             connection.open();
         }

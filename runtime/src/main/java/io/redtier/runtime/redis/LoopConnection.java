@@ -11,6 +11,8 @@ import io.redtier.runtime.redis.flow.Backoff;
 import io.redtier.runtime.redis.flow.ProcessPause;
 import io.redtier.runtime.redis.flow.SendWindow;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
 import io.redtier.runtime.redis.script.ScriptValues;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -25,7 +27,6 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One pipelined connection of {@link LoopCalls} to a primary. It is opened once. For one event loop. */
@@ -59,6 +60,7 @@ final class LoopConnection implements EventLoop.Receiver {
     private final EventLoop loop;
     private final LoopRoutes routes;
     private final Route route;
+    private final boolean forReads;
     private final Consumer<LoopConnection> sendSoon;
     private final Runnable forget;
     private final ReplyDecoder decoder = new ReplyDecoder(MAX_REPLY_BYTES);
@@ -88,10 +90,17 @@ final class LoopConnection implements EventLoop.Receiver {
      * @param sendSoon asks for a call of {@link #flush}
      * @param forget   runs when another connection may be opened for the route
      */
-    LoopConnection(EventLoop loop, LoopRoutes routes, Route route, Consumer<LoopConnection> sendSoon, Runnable forget) {
+    LoopConnection(
+            EventLoop loop,
+            LoopRoutes routes,
+            Route route,
+            boolean forReads,
+            Consumer<LoopConnection> sendSoon,
+            Runnable forget) {
         this.loop = loop;
         this.routes = routes;
         this.route = route;
+        this.forReads = forReads;
         this.sendSoon = sendSoon;
         this.forget = forget;
     }
@@ -210,15 +219,13 @@ final class LoopConnection implements EventLoop.Receiver {
 
     @SuppressWarnings("ReferenceEquality")
     private Object outcome(JedisException failure) {
-        if (failure instanceof JedisDataException error) {
-            if (Failure.of(error) == Failure.NOT_EXECUTED) {
-                // The node was demoted or denies access. The calls that are handed back report that.
-                state = state == State.READY ? State.DRAINING : state;
-                return LoopCalls.NOT_EXECUTED;
-            }
-            if (Failure.isRejectedBeforeExecution(error)) {
-                return LoopCalls.NOT_EXECUTED;
-            }
+        Cause cause = Failure.of(failure).cause();
+        if (cause == Cause.NODE_UNUSABLE && state == State.READY) {
+            // The node was demoted or denies access. The calls that are handed back report that.
+            state = State.DRAINING;
+        }
+        if (cause == Cause.NODE_UNUSABLE || cause == Cause.REDIRECTED) {
+            return LoopCalls.NOT_EXECUTED;
         }
         if (lastFailure == null || lastFailure.getCause() != failure) {
             lastFailure = routes.unavailable(failure);
@@ -287,7 +294,7 @@ final class LoopConnection implements EventLoop.Receiver {
         for (RoundTrip trip = inFlight.poll(); trip != null; trip = inFlight.poll()) {
             // Other causes are in this process, and say nothing about Redis.
             if (cause instanceof IOException) {
-                routes.failed(route, trip.started(), failure);
+                routes.failed(route, Failure.of(failure), trip.started(), forReads);
             }
             trip.fail(failure);
             trip.complete(this::outcome);

@@ -3,12 +3,12 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.redis.Clients.Endpoint;
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.HashSlots;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.io.IOException;
 import java.util.function.Supplier;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -56,15 +56,15 @@ final class LoopRoutes {
         this.clustered = entry.mode() == ClusterEntry.Mode.Cluster;
     }
 
-    /** Returns the primary of a key, or null if it is unknown or its health is in doubt. */
-    Route find(String key) {
+    /** Returns the primary of a key, or null if it is unknown or in doubt for such calls. Paused writes leave reads their route. */
+    Route find(String key, boolean read) {
         Primaries client = primaries.get();
-        if (client == null || !settings.sharing() || !calls.isHealthy()) {
+        if (client == null || !settings.sharing() || !calls.isTrusted(read)) {
             return null;
         }
         // The slot map of Jedis has a lock, which a refresh holds while it closes connections.
         HostAndPort address = clustered
-                ? nodes.healthyOwner(HashSlots.of(key))
+                ? nodes.trustedOwner(HashSlots.of(key), read)
                 : client.ofSlot().apply(0);
         return address == null ? null : new Route(client, address);
     }
@@ -93,19 +93,19 @@ final class LoopRoutes {
     void succeeded(Route route, long started) {
         calls.succeeded(started);
         if (clustered && isCurrent(route)) {
-            nodes.breaker(route.address().toString()).succeeded(started);
+            nodes.health(route.address().toString()).succeeded(started);
         }
     }
 
     /** Reports a round trip whose connection has failed. That says nothing about the successor of its route. */
-    void failed(Route route, long started, JedisConnectionException cause) {
+    void failed(Route route, Failure failure, long started, boolean read) {
         if (!isCurrent(route)) {
             return;
         }
         if (clustered) {
-            nodes.externalCallFailed(route.address().toString(), started, cause);
+            nodes.externalCallFailed(route.address().toString(), failure, started, read);
         } else {
-            calls.connectionFailed(started, cause);
+            calls.failed(failure, started, read);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.RoundTripTime;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
 import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.time.Duration;
@@ -129,8 +131,7 @@ final class NodeCalls {
     /** Returns whether a read-only script has failed in a way that an ordinary script may not. */
     private boolean needsWriteAccess(CommandObject<?> command, JedisDataException error) {
         if (!(command instanceof ScriptCall script && script.isReadOnly())
-                || Failure.of(error) != Failure.ANSWERED
-                || Failure.isRejectedBeforeExecution(error)) {
+                || Failure.of(error).cause() != Cause.COMMAND_ERROR) {
             return false;
         }
         String message = String.valueOf(error.getMessage()).toLowerCase(Locale.ROOT);

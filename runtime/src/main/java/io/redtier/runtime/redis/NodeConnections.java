@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.PoolGate;
 import io.redtier.runtime.redis.flow.Transfer;
+import io.redtier.runtime.redis.health.CallFailedException;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,7 +82,7 @@ final class NodeConnections {
         WriteConnections.acquire(permits, Transfer.MAX_TIMEOUTS * timeoutNanos);
         try {
             if ((traffic == Traffic.READ ? lastReadTimeout : lastTimeout) - since > 0) {
-                throw WriteConnections.exhausted();
+                throw CallFailedException.noFreeConnection();
             }
             return borrowUnreserved(traffic).afterReturn(permits::release);
         } catch (RuntimeException | Error e) {

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public final class PipelinedCalls {
 
     /**
      * Runs script calls that must run once; they are merged where possible. A call with an unknown outcome is not
-     * repeated, but during a failover a call that the old primary still ran may count twice.
+     * repeated.
      *
      * @param meanwhile is run while the replies are on their way, but on a Redis Cluster: never, once or more than once
      * @return for each call a reply as of {@link RedisConnection#eval}, or a {@link RedisUnavailableException}
@@ -89,9 +90,7 @@ public final class PipelinedCalls {
     static Object string(Object reply) {
         if (reply instanceof RedisUnavailableException e) {
             // Other types count as absent.
-            boolean otherType = e.getCause() != null
-                    && String.valueOf(e.getCause().getMessage()).startsWith("WRONGTYPE");
-            return otherType ? null : e;
+            return Failure.of(e).reply().startsWith("WRONGTYPE") ? null : e;
         }
         return reply instanceof byte[] bytes && bytes.length == 0 ? null : reply;
     }
@@ -101,21 +100,8 @@ public final class PipelinedCalls {
         // All calls to a failed node share one error.
         IdentityHashMap<JedisException, RedisUnavailableException> withUnavailable = new IdentityHashMap<>();
         replies.replaceAll(reply -> reply instanceof JedisException failure
-                ? withUnavailable.computeIfAbsent(failure, one -> unavailable(redis, one))
+                ? withUnavailable.computeIfAbsent(failure, redis::unavailable)
                 : reply);
         return replies;
-    }
-
-    private static RedisUnavailableException unavailable(RedisConnection redis, JedisException failure) {
-        try {
-            return redis.call(
-                    client -> {
-                        throw failure;
-                    },
-                    Repeat.UNSAFE);
-        } catch (RedisUnavailableException e) {
-            // Calls may have been suspended meanwhile. Without a cause, this call would count as not sent.
-            return e.getCause() == null ? redis.unavailable(failure) : e;
-        }
     }
 }

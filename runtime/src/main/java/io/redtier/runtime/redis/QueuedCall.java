@@ -1,10 +1,13 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A call in the queue of a {@link Dispatcher}, with the thread that made it. */
 final class QueuedCall {
@@ -156,14 +159,19 @@ final class QueuedCall {
         return state.compareAndSet(State.QUEUED, State.GIVEN_UP);
     }
 
+    /** Returns whether the call certainly had no effect. */
+    boolean isRepeatable() {
+        return Traffic.of(command) == Traffic.READ
+                || (error != null && Failure.of(error).permitsRetry(false));
+    }
+
     Object result() {
         if (error != null) {
             throw error;
         }
         if (!answered) {
-            throw new JedisConnectionException(
-                    "the thread that was sending the call was interrupted or failed",
-                    new CallerFailures.SenderInterrupted(null));
+            throw new CallFailedException(
+                    Delivery.UNKNOWN, Cause.CALLER, "the thread that was sending the call was interrupted or failed");
         }
         return reply;
     }

@@ -6,6 +6,9 @@ import io.redtier.runtime.contract.ZoneHint;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Delivery;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.script.HashSlots;
 import io.redtier.runtime.redis.script.Script;
 import io.redtier.runtime.redis.script.ScriptCall;
@@ -82,17 +85,17 @@ public final class RedisConnection implements AutoCloseable {
         this.settings = settings;
         this.meters = meters;
         this.clustered = entry.mode() == ClusterEntry.Mode.Cluster;
-        Breaker breaker = new Breaker(cluster);
+        NodeHealth primary = new NodeHealth(cluster);
         this.subscriptions = new Subscriptions(settings.commandTimeout());
         this.supervisor =
-                new ClientSupervisor(cluster, () -> Clients.create(entry, settings, nodes), breaker, subscriptions);
+                new ClientSupervisor(cluster, () -> Clients.create(entry, settings, nodes), primary, subscriptions);
         this.replicas = new Replicas(
                 cluster,
                 supervisor::primaries,
                 Clients.config(entry, settings),
                 address -> Clients.replica(entry, settings, address));
-        this.calls = new GuardedCalls(cluster, settings, meters, breaker, supervisor);
-        this.health = new ConnectionHealth(cluster, entry, supervisor, breaker, nodes, replicas);
+        this.calls = new GuardedCalls(cluster, settings, meters, primary, supervisor);
+        this.health = new ConnectionHealth(cluster, entry, supervisor, primary, nodes, replicas);
         this.channels = new Channels(entry, settings, supervisor, calls, subscriptions);
         this.retries = new Retries(settings.retryFor(), supervisor, key -> clustered ? nodes.owner(slot(key)) : null);
         this.loopRoutes = new LoopRoutes(entry, settings, () -> closed ? null : supervisor.primaries(), nodes, calls);
@@ -326,11 +329,11 @@ public final class RedisConnection implements AutoCloseable {
     }
 
     RedisUnavailableException unavailable(RuntimeException cause) {
-        return calls.unavailable(cause.getMessage(), cause);
+        return calls.unavailable(Failure.of(cause));
     }
 
     /** Returns whether Redis may have run, or may still run, a call that has failed. */
     public static boolean mayHaveRun(RedisUnavailableException failure) {
-        return Failure.mayHaveRun(failure.getCause());
+        return Failure.of(failure).delivery() == Delivery.UNKNOWN;
     }
 }

@@ -1,5 +1,8 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -70,8 +72,7 @@ final class Replicas implements AutoCloseable {
         this.factory = factory;
     }
 
-    /** @param lastFailure see {@link Failure#reason} */
-    record Replica(HostAndPort address, UnifiedJedis client, Breaker breaker, AtomicReference<String> lastFailure) {}
+    record Replica(HostAndPort address, UnifiedJedis client, NodeHealth health) {}
 
     private record Watched(Connection connection, ReplicaOffsets offsets) {}
 
@@ -116,7 +117,7 @@ final class Replicas implements AutoCloseable {
         int first = ThreadLocalRandom.current().nextInt(replicas.size());
         for (int i = 0; i < replicas.size(); i++) {
             Replica replica = replicas.get((first + i) % replicas.size());
-            if (replica.breaker.permits()) {
+            if (replica.health.permits(false)) {
                 return replica;
             }
         }
@@ -127,28 +128,21 @@ final class Replicas implements AutoCloseable {
         long started = System.nanoTime();
         try {
             T reply = command.apply(replica.client);
-            replica.breaker.succeeded(started);
+            replica.health.succeeded(started);
             return reply;
         } catch (JedisException | IllegalStateException e) {
             LOG.debug("replica {} does not respond; reading from the primary", replica.address, e);
-            if (e instanceof JedisException answer && Failure.of(answer).isAnswer()
-                    || CallerFailures.isCausedByCaller(e)) {
-                // Such as MOVED: the replica is healthy.
-                replica.breaker.abstained();
-            } else {
-                replica.lastFailure.set(Failure.reason(e));
-                replica.breaker.failed(started, e, true);
-            }
+            replica.health.failed(Failure.of(e), started, true);
             return null;
         } catch (RuntimeException | Error e) {
-            replica.breaker.abstained();
+            replica.health.abstained();
             throw e;
         }
     }
 
     /** Without reads, a replica that has recovered would still be reported as unusable. */
     private static void probeIfSuspended(Replica replica) {
-        if (!replica.breaker.isClosed() && replica.breaker.permits()) {
+        if (!replica.health.isClosed() && replica.health.permits(false)) {
             ask(replica, UnifiedJedis::ping);
         }
     }
@@ -158,8 +152,8 @@ final class Replicas implements AutoCloseable {
         Map<String, String> reasons = new HashMap<>();
         close.values().stream()
                 .flatMap(List::stream)
-                .filter(replica -> !replica.breaker.isClosed())
-                .forEach(replica -> reasons.put(replica.address.toString(), replica.lastFailure.get()));
+                .forEach(replica ->
+                        reasons.compute(replica.address.toString(), (name, none) -> replica.health.whyUnusable()));
         return reasons;
     }
 
@@ -217,13 +211,11 @@ final class Replicas implements AutoCloseable {
             List<Replica> replicas = new ArrayList<>();
             for (HostAndPort address : watch.offsets.closeBehind(role, System.nanoTime())) {
                 replicas.add(known.computeIfAbsent(
-                        address,
-                        one -> new Replica(
-                                one, factory.apply(one), new Breaker(one.toString()), new AtomicReference<>())));
+                        address, one -> new Replica(one, factory.apply(one), new NodeHealth(one.toString()))));
             }
             return replicas;
         } catch (JedisException e) {
-            if (Failure.of(e) == Failure.ANSWERED) {
+            if (Failure.of(e).cause() == Cause.COMMAND_ERROR) {
                 if (!refused) {
                     LOG.warn(
                             "caches with readFrom PreferReplica read from the primary of {}, because the Redis user"

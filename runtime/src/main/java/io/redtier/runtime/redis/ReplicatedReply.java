@@ -1,5 +1,7 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
 import io.redtier.runtime.redis.script.Script;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +53,7 @@ public record ReplicatedReply(Object reply, long replicas) {
         try {
             return acknowledged.get();
         } catch (JedisDataException e) {
-            if (Failure.of(e) != Failure.ANSWERED) {
+            if (Failure.of(e).cause() != Cause.COMMAND_ERROR) {
                 throw e;
             }
             throw new JedisDataException(

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.flow.Backoff;
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
@@ -110,12 +111,13 @@ final class Retries {
         }
 
         /** Returns the pause before the next attempt in ms; below 0 if there is none. */
-        long failed(RedisUnavailableException failure) {
-            if (!Failure.permitsRetry(failure.getCause(), true)) {
+        long failed(RedisUnavailableException error) {
+            Failure failure = Failure.of(error);
+            if (!failure.permitsRetry(true)) {
                 // The error of a healthy server is no outage.
                 return -1;
             }
-            return nextPause(Failure.permitsRetry(failure.getCause(), idempotent));
+            return nextPause(failure.permitsRetry(idempotent));
         }
 
         private long nextPause(boolean repeatable) {

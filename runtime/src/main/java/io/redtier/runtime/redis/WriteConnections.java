@@ -1,8 +1,10 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.ProcessPause;
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
-import java.util.NoSuchElementException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -10,8 +12,6 @@ import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Lends the connections of one node to writes, except for a quarter, so that paused writes leave some to reads. Thread-safe. */
@@ -95,14 +95,12 @@ final class WriteConnections {
         try {
             connection.executeCommand(
                     new CommandArguments(Command.EVAL).add(checkScript).add(0));
-        } catch (JedisDataException e) {
-            if (Failure.isNodeUnusable(e)) {
-                // A former primary is about to close its connections.
-                throw new NotSentException(e.getMessage(), e);
-            }
+        } catch (JedisException e) {
+            Failure failure = Failure.of(e);
             // A proxy may reject a script without keys. The connection works, and the command gets its own reply.
-        } catch (JedisConnectionException e) {
-            throw new NotSentException(e.getMessage(), e);
+            if (!failure.isAnswer()) {
+                throw failure.as(Delivery.NOT_SENT);
+            }
         }
     }
 
@@ -155,13 +153,7 @@ final class WriteConnections {
             Thread.currentThread().interrupt();
         }
         if (!acquired) {
-            throw exhausted();
+            throw CallFailedException.noFreeConnection();
         }
-    }
-
-    /** Returns the failure of a call that was not sent, in the form that the pool uses. */
-    static JedisException exhausted() {
-        return new JedisException(
-                "no connection became free", new NoSuchElementException("all connections are in use"));
     }
 }

@@ -1,7 +1,10 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.Failure.Cause;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.thread.DaemonThreads;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,11 +40,6 @@ final class WritePause {
         this.timeout = timeout;
         this.connections = connections;
         this.emptyWrite = emptyWrite;
-    }
-
-    /** Returns whether a call has failed because it was held back for a command timeout. */
-    static boolean hasCaused(Throwable failure) {
-        return failure.getCause() instanceof StillPaused;
     }
 
     /** Notes that a write has timed out, and starts a probe unless one is running. */
@@ -87,7 +85,7 @@ final class WritePause {
             emptyWrite.accept(connection);
             return false;
         } catch (JedisException e) {
-            return Failure.isTimeout(e);
+            return Failure.of(e).isSilence();
         } finally {
             long now = System.nanoTime();
             if (now - sent > timeout.toNanos() / 10) {
@@ -113,7 +111,8 @@ final class WritePause {
                 .copy()
                 .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .join()) {
-            throw new NotSentException("Redis has paused writes, and the call timed out", new StillPaused());
+            throw new CallFailedException(
+                    Delivery.NOT_SENT, Cause.WRITES_PAUSED, "Redis has paused writes, and the call timed out");
         }
     }
 
@@ -128,9 +127,5 @@ final class WritePause {
     private void end(Probe probe) {
         running.compareAndSet(probe, null);
         probe.ended.complete(true);
-    }
-
-    private static final class StillPaused extends SocketTimeoutException {
-        private static final long serialVersionUID = 1L;
     }
 }

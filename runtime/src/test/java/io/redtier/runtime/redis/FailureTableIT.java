@@ -8,6 +8,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
@@ -21,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -84,7 +85,7 @@ class FailureTableIT {
         supervisor = new ClientSupervisor(
                 "shop",
                 () -> Clients.create(entry, SETTINGS, new ClusterNodes()),
-                new Breaker("shop"),
+                new NodeHealth("shop"),
                 new Subscriptions(SETTINGS.commandTimeout()));
         eventually().until(supervisor::isTrusted);
         supervisor.close();
@@ -106,43 +107,36 @@ class FailureTableIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # Failure                           | Retry at once | In an outage | May have run | Primary | Shard   | Replica | Error
-            timeout                             | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE | FAILURE | FAILURE | Read timed out
-            connection lost                     | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE | FAILURE | FAILURE | end of stream
-            connection refused                  | IDEMPOTENT    | ALL          | false        | FAILURE | FAILURE | FAILURE | Failed to connect
-            pool closed                         | ALL           | ALL          | false        | FAILURE | FAILURE | FAILURE | Could not get
-            no free connection                  | NONE          | ALL          | false        | NOTHING | NOTHING | FAILURE | earlier calls
-            writes paused                       | IDEMPOTENT    | ALL          | false        | NOTHING | NOTHING | FAILURE | paused writes
-            sender interrupted                  | IDEMPOTENT    | IDEMPOTENT   | true         | NOTHING | NOTHING | NOTHING | an interrupt
-            unknown error of the client         | ALL           | ALL          | false        | FAILURE | FAILURE | FAILURE | unknown error
-            illegal state of the client         | NONE          | IDEMPOTENT   | true         | FAILURE | NOTHING | FAILURE | illegal state
-            READONLY replica                    | ALL           | ALL          | false        | FAILURE | FAILURE | FAILURE | READONLY
-            LOADING the dataset                 | ALL           | ALL          | false        | FAILURE | FAILURE | FAILURE | LOADING
-            WRONGPASS invalid                   | ALL           | ALL          | false        | FAILURE | FAILURE | FAILURE | WRONGPASS
-            ERR in script: 1: -READONLY replica | ALL           | ALL          | false        | FAILURE | SUCCESS | FAILURE | READONLY
-            ERR in script: no key 'LOADING'     | ALL           | ALL          | false        | FAILURE | SUCCESS | FAILURE | no key
-            ERR in script: no key 'MISCONF'     | NONE          | ALL          | false        | SUCCESS | SUCCESS | NOTHING | no key
-            NOREPLICAS too few                  | NONE          | ALL          | false        | SUCCESS | SUCCESS | NOTHING | NOREPLICAS
-            BUSY Redis is busy                  | NONE          | ALL          | false        | SUCCESS | SUCCESS | NOTHING | BUSY
-            BUSY Valkey is busy                 | NONE          | NONE         | false        | SUCCESS | SUCCESS | NOTHING | BUSY
-            BUSYGROUP exists                    | NONE          | NONE         | false        | SUCCESS | SUCCESS | NOTHING | BUSYGROUP
-            CLUSTERDOWN not served              | NONE          | ALL          | false        | SUCCESS | SUCCESS | NOTHING | CLUSTERDOWN
-            NOSCRIPT not found                  | NONE          | ALL          | false        | SUCCESS | SUCCESS | NOTHING | NOSCRIPT
-            WRONGTYPE of value                  | NONE          | NONE         | false        | SUCCESS | SUCCESS | NOTHING | WRONGTYPE
-            OOM command not allowed             | NONE          | NONE         | false        | SUCCESS | SUCCESS | NOTHING | OOM
+            # Failure                   | Retry at once | In an outage | May have run | Breakers | Error
+            timeout                     | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE  | Read timed out
+            connection lost             | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE  | end of stream
+            connection refused          | IDEMPOTENT    | ALL          | false        | FAILURE  | Failed to connect
+            pool closed                 | ALL           | ALL          | false        | FAILURE  | Could not get
+            no free connection          | NONE          | ALL          | false        | NOTHING  | earlier calls
+            writes paused               | IDEMPOTENT    | ALL          | false        | NOTHING  | paused writes
+            sender interrupted          | IDEMPOTENT    | IDEMPOTENT   | true         | NOTHING  | an interrupt
+            unknown error of the client | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE  | unknown error
+            illegal state of the client | IDEMPOTENT    | IDEMPOTENT   | true         | FAILURE  | illegal state
+            READONLY replica            | ALL           | ALL          | false        | FAILURE  | READONLY
+            LOADING the dataset         | ALL           | ALL          | false        | FAILURE  | LOADING
+            WRONGPASS invalid           | ALL           | ALL          | false        | FAILURE  | WRONGPASS
+            script on a Redis 6 replica | ALL           | ALL          | false        | FAILURE  | READONLY
+            ERR no key 'LOADING'        | NONE          | NONE         | false        | SUCCESS  | no key
+            ERR no key 'MISCONF'        | NONE          | NONE         | false        | SUCCESS  | no key
+            NOREPLICAS too few          | NONE          | ALL          | false        | SUCCESS  | NOREPLICAS
+            BUSY Redis is busy          | NONE          | ALL          | false        | SUCCESS  | BUSY
+            BUSY Valkey is busy         | NONE          | ALL          | false        | SUCCESS  | BUSY
+            BUSYGROUP exists            | NONE          | NONE         | false        | SUCCESS  | BUSYGROUP
+            CLUSTERDOWN not served      | NONE          | ALL          | false        | SUCCESS  | CLUSTERDOWN
+            NOSCRIPT not found          | NONE          | ALL          | false        | SUCCESS  | NOSCRIPT
+            WRONGTYPE of value          | NONE          | NONE         | false        | SUCCESS  | WRONGTYPE
+            OOM command not allowed     | NONE          | NONE         | false        | SUCCESS  | OOM
             """)
     void aFailureHasOneMeaning(
-            String kind,
-            Retry atOnce,
-            Retry inOutage,
-            boolean mayHaveRun,
-            Effect onPrimary,
-            Effect onShard,
-            Effect onReplica,
-            String message) {
+            String kind, Retry atOnce, Retry inOutage, boolean mayHaveRun, Effect effect, String message) {
         RuntimeException failure = failure(kind);
         for (Repeat repeat : Repeat.values()) {
-            Breaker primary = primed(new Breaker("primary"));
+            NodeHealth primary = primed(new NodeHealth("primary"));
             AtomicInteger sent = new AtomicInteger();
 
             RedisUnavailableException error = call(primary, repeat, () -> {
@@ -156,13 +150,13 @@ class FailureTableIT {
                     .isEqualTo(inOutage.includes(repeat));
             assertThat(RedisConnection.mayHaveRun(error)).as("may have run").isEqualTo(mayHaveRun);
             assertThat(error).hasMessageContaining(message);
-            assertThat(effect(primary)).as("primary, %s", repeat).isEqualTo(onPrimary);
+            assertThat(effect(primary)).as("primary, %s", repeat).isEqualTo(effect);
         }
 
-        Breaker ofShard = primed(nodes.breaker(node.address()));
+        NodeHealth ofShard = primed(nodes.health(node.address()));
         RuntimeException fromShard = thrownBy(() -> shard.executeCommand(failing(failure)));
-        assertThat(effect(ofShard)).as("shard").isEqualTo(onShard);
-        RedisUnavailableException error = call(new Breaker("cluster"), Repeat.PATIENT_ONCE, () -> {
+        assertThat(effect(ofShard)).as("shard").isEqualTo(effect);
+        RedisUnavailableException error = call(new NodeHealth("cluster"), Repeat.PATIENT_ONCE, () -> {
             throw fromShard;
         });
         assertThat(isRetriedInOutage(error, Repeat.PATIENT_ONCE))
@@ -172,12 +166,12 @@ class FailureTableIT {
                 .as("may have run on a shard")
                 .isEqualTo(mayHaveRun);
 
-        Breaker replica = primed(new Breaker("replica"));
-        Object reply = Replicas.ask(new Replicas.Replica(null, null, replica, new AtomicReference<>()), client -> {
+        NodeHealth replica = primed(new NodeHealth("replica"));
+        Object reply = Replicas.ask(new Replicas.Replica(null, null, replica), client -> {
             throw failure;
         });
         assertThat(reply).isNull();
-        assertThat(effect(replica)).as("replica").isEqualTo(onReplica);
+        assertThat(effect(replica)).as("replica").isEqualTo(effect);
     }
 
     /** The library's own failures come from the code that detects them. Any other kind is the text of an error reply. */
@@ -192,6 +186,9 @@ class FailureTableIT {
             case "no free connection" -> thrownBy(() -> WriteConnections.acquire(new Semaphore(0), 0));
             case "writes paused" -> heldWrite();
             case "sender interrupted" -> thrownBy(new QueuedCall(null)::result);
+            case "script on a Redis 6 replica" ->
+                new JedisDataException(
+                        "ERR Error running script (call to f_1): @user_script:1: @user_script: 1: -READONLY replica");
             case "unknown error of the client" -> new JedisException(kind);
             case "illegal state of the client" -> new IllegalStateException(kind);
             default -> kind.startsWith("CLUSTERDOWN") ? new JedisClusterException(kind) : new JedisDataException(kind);
@@ -231,7 +228,7 @@ class FailureTableIT {
         return catchThrowableOfType(RuntimeException.class, call);
     }
 
-    private static RedisUnavailableException call(Breaker breaker, Repeat repeat, Supplier<Object> command) {
+    private static RedisUnavailableException call(NodeHealth breaker, Repeat repeat, Supplier<Object> command) {
         GuardedCalls calls = new GuardedCalls("shop", SETTINGS, new SimpleMeterRegistry(), breaker, supervisor);
         return catchThrowableOfType(RedisUnavailableException.class, () -> calls.call(client -> command.get(), repeat));
     }
@@ -244,19 +241,19 @@ class FailureTableIT {
     }
 
     /** Prepares a breaker so that a failure opens it, and a success ends its doubt about reads. */
-    private static Breaker primed(Breaker breaker) {
+    private static NodeHealth primed(NodeHealth breaker) {
         breaker.reset();
-        breaker.failed(0, new IOException(), true);
+        breaker.failed(Failure.of(failure("connection lost")), 0, true);
         breaker.succeeded(0);
         breaker.succeeded(0);
-        breaker.failed(0, new IOException(), true);
+        breaker.failed(Failure.of(failure("connection lost")), 0, true);
         return breaker;
     }
 
-    private static Effect effect(Breaker primed) {
+    private static Effect effect(NodeHealth primed) {
         if (!primed.isClosed()) {
             return Effect.FAILURE;
         }
-        return primed.hasFailedRead() ? Effect.NOTHING : Effect.SUCCESS;
+        return primed.mayBePaused() ? Effect.SUCCESS : Effect.NOTHING;
     }
 }

@@ -1,7 +1,10 @@
 package io.redtier.runtime.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.testredis.RedisServers;
 import java.io.IOException;
@@ -19,7 +22,9 @@ class FormerPrimaryIT {
             NodeCalls calls = new NodeCalls(replica::getConnection, settings, false);
 
             assertThatThrownBy(() -> calls.borrow(Traffic.AWAITED))
-                    .isInstanceOf(NotSentException.class)
+                    .isInstanceOfSatisfying(
+                            CallFailedException.class,
+                            e -> assertThat(e.failure().delivery()).isEqualTo(Delivery.NOT_SENT))
                     .hasMessageStartingWith("READONLY");
         }
     }

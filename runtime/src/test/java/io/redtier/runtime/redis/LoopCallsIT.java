@@ -3,9 +3,11 @@ package io.redtier.runtime.redis;
 import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.testredis.RedisServers;
@@ -15,12 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
 
 /** The order, the deadlines and the end of the calls of an event loop. */
 class LoopCallsIT {
@@ -100,6 +104,24 @@ class LoopCallsIT {
 
         server.resume();
         runUntil(() -> read("absent"));
+    }
+
+    @Test
+    void readsStayOnTheEventLoopWhileWritesArePaused() {
+        try (Jedis admin = server.connect()) {
+            admin.set("hit", "value");
+            admin.clientPause(TimeUnit.MINUTES.toMillis(5), ClientPauseMode.WRITE);
+            for (int i = 1; i <= 2; i++) {
+                assertThatThrownBy(() -> redis.call(client -> client.incr("counter"), Repeat.UNSAFE))
+                        .isInstanceOf(RedisUnavailableException.class);
+
+                assertThat(redis.loopRoutes().find("hit", true)).isNotNull();
+            }
+            runUntil(() -> read("hit"));
+            runUntil(() -> !outcomes.isEmpty());
+        }
+
+        assertThat(outcomes).containsExactly("value");
     }
 
     @Test

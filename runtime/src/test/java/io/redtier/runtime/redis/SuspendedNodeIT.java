@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.redis.health.CallFailedException;
+import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
@@ -28,6 +31,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** A Redis Cluster node that has failed is used again, for all calls, once it answers. */
@@ -39,7 +43,7 @@ class SuspendedNodeIT {
     private static RedisServers.Server node;
 
     private final ClusterNodes nodes = new ClusterNodes();
-    private final Breaker breaker = nodes.breaker(node.address());
+    private final NodeHealth breaker = nodes.health(node.address());
 
     @BeforeAll
     static void start() {
@@ -75,7 +79,7 @@ class SuspendedNodeIT {
                 eventually("calls to the node are suspended")
                         .pollInterval(Duration.ofMillis(1))
                         .until(() -> {
-                            assertThatThrownBy(() -> client.get("7")).isInstanceOf(NodeFailedException.class);
+                            assertThatThrownBy(() -> client.get("7")).satisfies(SuspendedNodeIT::isOfShard);
                             return !breaker.isClosed();
                         });
             } finally {
@@ -102,7 +106,8 @@ class SuspendedNodeIT {
                         try {
                             client.executeCommand(broken);
                             return false;
-                        } catch (NodeFailedException e) {
+                        } catch (CallFailedException e) {
+                            isOfShard(e);
                             return false;
                         } catch (StackOverflowError e) {
                             return true;
@@ -119,7 +124,7 @@ class SuspendedNodeIT {
             callConcurrently(client, redis, 8);
             redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.NORMAL));
 
-            assertThatThrownBy(() -> client.get("7")).isInstanceOf(NodeFailedException.class);
+            assertThatThrownBy(() -> client.get("7")).satisfies(SuspendedNodeIT::isOfShard);
             // The pool replaces the failed connection, so only concurrent calls would reach the other closed ones.
             callConcurrently(client, redis, 8);
         }
@@ -146,15 +151,19 @@ class SuspendedNodeIT {
                 .jedis();
     }
 
+    private static void isOfShard(Throwable error) {
+        assertThat(Failure.of((RuntimeException) error).ofShard()).isTrue();
+    }
+
     private void openBreaker() {
-        while (breaker.permits()) {
-            breaker.failed(System.nanoTime(), new IOException("no answer"), true);
+        while (breaker.permits(false)) {
+            breaker.failed(Failure.of(new JedisConnectionException("no answer")), System.nanoTime(), true);
         }
     }
 
     private void awaitFullRecovery(UnifiedJedis client) {
         await("the breaker closes").atMost(15, TimeUnit.SECONDS).until(breaker::isClosed);
-        assertThat(nodes.breaker(node.address())).isSameAs(breaker);
+        assertThat(nodes.health(node.address())).isSameAs(breaker);
         assertThat(nodes.allHealthy()).isTrue();
         // More calls than a half-open breaker permits.
         for (int i = 0; i < 20; i++) {

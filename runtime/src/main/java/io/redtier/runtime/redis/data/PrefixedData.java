@@ -8,6 +8,7 @@ import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.pubsub.Subscription;
 import io.redtier.runtime.redis.pubsub.Subscription.Topic;
 import io.redtier.runtime.redis.script.Script;
@@ -140,8 +141,7 @@ public final class PrefixedData implements RedisData {
         try {
             return call.get();
         } catch (RedisUnavailableException e) {
-            String reply =
-                    e.getCause() == null ? "" : String.valueOf(e.getCause().getMessage());
+            String reply = Failure.of(e).reply();
             if (reply.contains("WRONGTYPE") || reply.contains("not an integer")) {
                 throw new IllegalStateException(
                         Masks.text(who) + " another data type; use another name, or delete the key", e);

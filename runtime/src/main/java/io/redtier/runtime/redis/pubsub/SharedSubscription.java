@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.Subscriptions;
+import io.redtier.runtime.redis.health.Failure;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.JedisPubSub;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Subscribes to many channels of one Redis over one connection, in one thread. Both exist as long as there are
@@ -95,7 +95,7 @@ final class SharedSubscription implements AutoCloseable {
                 redis.current().channels().subscribe(current, first);
             }
         } catch (RedisUnavailableException e) {
-            if (e.getCause() instanceof JedisDataException) {
+            if (!Failure.of(e).reply().isEmpty()) {
                 refuse(e.getMessage());
             }
             throw e;
