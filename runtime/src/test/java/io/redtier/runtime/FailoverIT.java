@@ -140,7 +140,7 @@ class FailoverIT {
                 }
             }
             eventually("nothing goes on to ask the sentinels").until(() -> Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().contains("SentinelListener")));
+                    .noneMatch(thread -> thread.getName().startsWith("redtier-sentinel-")));
         }
     }
 

@@ -156,8 +156,11 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     }
 
     private void warn(RedisUnavailableException cause, boolean repeated) {
+        if (!snapshot.pending().isWarningDue(repeated)) {
+            return;
+        }
         LOG.warn(
-                "cache \"{}\" could not {} values, so previous values may be served until {}: {}",
+                "cache \"{}\" could not {} values, so previous values may be served until {} (logged once a minute): {}",
                 snapshot.name(),
                 kind == Kind.INVALIDATION ? "invalidate" : "store",
                 repeated ? "this instance has repeated the invalidation" : "their TTL expires",

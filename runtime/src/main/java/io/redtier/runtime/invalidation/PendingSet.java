@@ -2,6 +2,7 @@ package io.redtier.runtime.invalidation;
 
 import io.micrometer.core.instrument.Counter;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.redis.reconnect.WarningThrottle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +29,8 @@ public final class PendingSet {
     private final Counter droppedMeter;
     private final Consumer<PendingSet> startSender;
     private final RunningPuts puts = new RunningPuts();
+    private final WarningThrottle lostChanges = new WarningThrottle();
+    private final WarningThrottle repeatedChanges = new WarningThrottle();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicLong heldBytes = new AtomicLong();
     /** Changed under the lock, like all mutable state. */
@@ -69,6 +72,11 @@ public final class PendingSet {
 
     public RunningPuts puts() {
         return puts;
+    }
+
+    /** Returns whether to log a change of this cache that has failed. */
+    public boolean isWarningDue(boolean repeated) {
+        return (repeated ? repeatedChanges : lostChanges).isDue();
     }
 
     /** Returns false if nothing is pending. */

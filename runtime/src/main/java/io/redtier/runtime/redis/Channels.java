@@ -45,7 +45,7 @@ public final class Channels {
         }
         HostAndPort node = supervisor.primaries().entrance().get();
         try {
-            subscriptions.run(node, Clients.config(entry, settings), subscription, channels);
+            subscriptions.run(node, Clients.config(entry, settings), own -> {}, subscription, channels);
         } catch (JedisException e) {
             if (e instanceof JedisConnectionException) {
                 supervisor.subscriptionLost(node);

@@ -1,12 +1,11 @@
 package io.redtier.runtime.redis;
 
-import java.util.Optional;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A Jedis client, and the primary that it was made for. When Jedis follows the sentinels to another primary, {@link #moved} gives a
+ * A Jedis client, and the primary that it was made for. When the client follows the sentinels to another primary, {@link #moved} gives a
  * new instance, so that late failures of the former primary are not attributed to its successor. Immutable.
  */
 final class Client {
@@ -33,7 +32,7 @@ final class Client {
         this.primaries = primaries;
         this.sentinels = sentinels;
         this.executor = executor;
-        this.named = sentinels == null ? null : sentinels.getCurrentMaster();
+        this.named = sentinels == null ? null : sentinels.primary();
         this.runId = runId;
     }
 
@@ -69,12 +68,12 @@ final class Client {
         }
     }
 
-    /** Returns whether Jedis has followed an announcement of the sentinels to another primary. */
+    /** Returns whether the connections have followed an announcement of the sentinels to another primary. */
     boolean hasMoved() {
-        return sentinels != null && !named.equals(sentinels.getCurrentMaster());
+        return sentinels != null && !named.equals(sentinels.primary());
     }
 
-    /** Returns this client for the primary that Jedis has moved to, and lets waiting writes go there. */
+    /** Returns this client for the primary that its connections have moved to, and lets waiting writes go there. */
     Client moved() {
         executor.endPause();
         return new Client(jedis, primaries, sentinels, executor, null);
@@ -88,8 +87,11 @@ final class Client {
 
     /** Asks the sentinels, and returns whether they name another primary. Returns false if none answers. */
     boolean isDeposed() {
-        Optional<HostAndPort> primary = sentinels.askForPrimary();
-        return primary.isPresent() && !primary.get().equals(named);
+        try {
+            return !sentinels.askForPrimary().equals(named);
+        } catch (JedisException e) {
+            return false;
+        }
     }
 
     /** Returns whether both clients certainly lead to the same primary. */

@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.runtime.redis.settings.Binding;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.tls.NodeSocketFactory;
@@ -27,8 +28,6 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 import redis.clients.jedis.providers.ConnectionProvider;
-import redis.clients.jedis.providers.PooledConnectionProvider;
-import redis.clients.jedis.providers.SentineledConnectionProvider;
 
 /** Builds Jedis clients for standalone, Sentinel and Cluster mode, and for replicas. */
 final class Clients {
@@ -42,16 +41,16 @@ final class Clients {
      *
      * @param nodes   how the nodes fare in Cluster mode
      */
-    static Client create(ClusterEntry cluster, ConnectionSettings settings, ClusterNodes nodes) {
+    static Client create(ClusterEntry cluster, ConnectionSettings settings, ClusterNodes nodes, OutageLog log) {
         Binding binding = new Binding(settings, cluster.bindingPath());
         if (cluster.tls() || binding.authorities() == null) {
-            return create(cluster, settings, binding, nodes);
+            return create(cluster, settings, binding, nodes, log);
         }
         // It moves to TLS, and may have arrived before the document that says so. Whoever answers by TLS proves who it
         // is.
         Client plain = null;
         try {
-            plain = create(cluster, settings, binding, nodes);
+            plain = create(cluster, settings, binding, nodes, log);
             plain.jedis().ping();
             return plain;
         } catch (JedisException e) {
@@ -66,19 +65,18 @@ final class Clients {
                     cluster.bindingPath(),
                     cluster.sharded(),
                     null);
-            return create(encrypted, settings, binding, nodes);
+            return create(encrypted, settings, binding, nodes, log);
         }
     }
 
     private static Client create(
-            ClusterEntry cluster, ConnectionSettings settings, Binding binding, ClusterNodes nodes) {
+            ClusterEntry cluster, ConnectionSettings settings, Binding binding, ClusterNodes nodes, OutageLog log) {
         JedisClientConfig config = config(cluster, settings, binding, binding::forRedis);
         Set<HostAndPort> addresses = addresses(cluster);
         ConnectionPoolConfig pool = pool(settings);
         ConnectionProvider connections =
                 switch (cluster.mode()) {
-                    case Standalone ->
-                        new PooledConnectionProvider(addresses.iterator().next(), config, pool);
+                    case Standalone -> new NodePool(addresses.iterator().next(), config, pool);
                     case Sentinel ->
                         new SentinelConnections(
                                 cluster.primaryName(),
@@ -86,7 +84,7 @@ final class Clients {
                                 pool,
                                 addresses,
                                 config(cluster, settings, binding, binding::forSentinel),
-                                SentinelConnections.BACKOFF);
+                                log);
                     case Cluster -> new ClusterConnectionProvider(addresses, config, pool);
                 };
         HostAndPort first = addresses.iterator().next();
@@ -102,8 +100,8 @@ final class Clients {
     }
 
     private static Primaries primaries(ConnectionProvider connections, HostAndPort first, ClusterNodes nodes) {
-        if (connections instanceof SentineledConnectionProvider sentinels) {
-            return Primaries.one(sentinels::getCurrentMaster);
+        if (connections instanceof SentinelConnections sentinels) {
+            return Primaries.one(sentinels::primary);
         }
         return connections instanceof ClusterConnectionProvider slots
                 ? new Primaries(
@@ -133,7 +131,7 @@ final class Clients {
                     .readOnlyForRedisClusterReplicas()
                     .build();
         }
-        ConnectionProvider connections = new PooledConnectionProvider(address, config, pool(half));
+        ConnectionProvider connections = new NodePool(address, config, pool(half));
         return client(address, config, connections, new PooledExecutor(connections, half, cluster.sharded()));
     }
 

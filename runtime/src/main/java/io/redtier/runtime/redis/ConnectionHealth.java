@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
 import io.redtier.runtime.redis.health.NodeHealth;
+import io.redtier.runtime.redis.reconnect.Outage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +23,7 @@ record ConnectionHealth(
     List<UnusableNode> unusableNodes() {
         Map<String, String> reasons = new TreeMap<>(replicas.unusable());
         reasons.putAll(nodes.unusable());
-        ClientSupervisor.Outage outage = supervisor.outage();
+        Outage outage = supervisor.outage();
         if (outage != null) {
             List<?> failed = outage.located() ? supervisor.primaries().all().get() : entry.endpoints();
             failed.forEach(node -> reasons.put(node.toString(), outage.reason()));

@@ -87,8 +87,8 @@ public final class RedisConnection implements AutoCloseable {
         this.clustered = entry.mode() == ClusterEntry.Mode.Cluster;
         NodeHealth primary = new NodeHealth(cluster);
         this.subscriptions = new Subscriptions(settings.commandTimeout());
-        this.supervisor =
-                new ClientSupervisor(cluster, () -> Clients.create(entry, settings, nodes), primary, subscriptions);
+        this.supervisor = new ClientSupervisor(
+                cluster, log -> Clients.create(entry, settings, nodes, log), primary, subscriptions, nodes::unusable);
         this.replicas = new Replicas(
                 cluster,
                 supervisor::primaries,

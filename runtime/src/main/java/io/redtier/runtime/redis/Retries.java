@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.flow.Backoff;
 import io.redtier.runtime.redis.health.Failure;
+import io.redtier.runtime.redis.reconnect.Outage;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
@@ -83,7 +84,7 @@ final class Retries {
             long now = System.nanoTime();
             long left = limit - (now - started);
             if (retryFor == null) {
-                ClientSupervisor.Outage disconnected = supervisor.outage();
+                Outage disconnected = supervisor.outage();
                 long age = Math.max(outages.age(scope, now), disconnected == null ? 0 : now - disconnected.since());
                 left = supervisor.isClosed() ? 0 : Math.min(left, ConnectionSettings.SWITCHOVER.toNanos() - age);
             }

@@ -1,15 +1,15 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.flow.Backoff;
+import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.runtime.thread.DaemonThreads;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.locks.LockSupport;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -17,101 +17,146 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.providers.SentineledConnectionProvider;
-import redis.clients.jedis.util.Delay;
+import redis.clients.jedis.providers.ConnectionProvider;
 
 /**
- * Connects to the primary that sentinels name. Fixes a thread leak of Jedis' own provider: a sentinel listener that is
- * shut down before it has started runs for ever, which happens when the primary is down and the client is discarded at
- * once.
+ * Connects to the primary that sentinels name, and follows their announcements. Jedis's own provider logs every attempt, and leaks a
+ * thread if it is closed immediately. Thread-safe.
  */
-final class SentinelConnections extends SentineledConnectionProvider {
-    /** The pauses before a lost sentinel is subscribed to again. */
-    static final Delay BACKOFF = new Delay() {
-        @Override
-        public Duration delay(long attempt) {
-            return Backoff.pause(attempt, Backoff.LONGEST);
-        }
-    };
-
-    private static final Logger LOG = LoggerFactory.getLogger(SentinelConnections.class);
-    private static final int TRIES = 200;
-
-    private final String primary;
+final class SentinelConnections implements ConnectionProvider {
+    private final String name;
+    private final JedisClientConfig config;
+    private final ConnectionPoolConfig poolConfig;
     private final Set<HostAndPort> sentinels;
     private final JedisClientConfig sentinelConfig;
+    private final Subscriptions announcements = new Subscriptions(Duration.ZERO);
+    private volatile NodePool primary;
 
+    /** Throws as {@link #askForPrimary} does. */
     SentinelConnections(
-            String primary,
+            String name,
             JedisClientConfig config,
-            ConnectionPoolConfig pool,
+            ConnectionPoolConfig poolConfig,
             Set<HostAndPort> sentinels,
             JedisClientConfig sentinelConfig,
-            Delay again) {
-        super(primary, config, pool, sentinels, sentinelConfig, again);
-        this.primary = primary;
+            OutageLog log) {
+        this.name = name;
+        this.config = config;
+        this.poolConfig = poolConfig;
         this.sentinels = sentinels;
         this.sentinelConfig = sentinelConfig;
+        this.primary = new NodePool(askForPrimary(), config, poolConfig);
+        for (HostAndPort sentinel : sentinels) {
+            Listener listener = new Listener(sentinel, log.part("sentinel " + sentinel));
+            DaemonThreads.create(listener, "redtier-sentinel-[" + sentinel + "]")
+                    .start();
+        }
     }
 
-    /** Returns the primary that the first responsive sentinel names. The subscribed sentinel may have missed a failover. */
-    Optional<HostAndPort> askForPrimary() {
+    HostAndPort primary() {
+        return primary.address();
+    }
+
+    /** Returns the primary that the first responsive sentinel names, or throws. The subscribed sentinel may have missed a failover. */
+    HostAndPort askForPrimary() {
+        JedisException failure = null;
         for (HostAndPort address : sentinels) {
-            try (Jedis sentinel = new Jedis(address, sentinelConfig)) {
-                List<String> named = sentinel.sentinelGetMasterAddrByName(primary);
-                if (named != null && named.size() == 2) {
-                    return Optional.of(new HostAndPort(named.get(0), Integer.parseInt(named.get(1))));
-                }
+            try (Connection sentinel = new Connection(address, sentinelConfig)) {
+                return ask(sentinel);
             } catch (JedisException e) {
-                LOG.debug("sentinel {} did not name the primary", address, e);
+                failure = e;
             }
         }
-        return Optional.empty();
+        throw new JedisConnectionException(
+                "none of the sentinels " + sentinels + " names the primary " + name, failure);
+    }
+
+    private HostAndPort ask(Connection sentinel) {
+        List<String> address = new Jedis(sentinel).sentinelGetMasterAddrByName(name);
+        if (address == null || address.size() != 2) {
+            throw new JedisException("the sentinel does not monitor " + name + "; check the name of the primary");
+        }
+        return new HostAndPort(address.get(0), Integer.parseInt(address.get(1)));
+    }
+
+    private void moveTo(HostAndPort address) {
+        NodePool former;
+        synchronized (this) {
+            former = primary;
+            if (announcements.isClosed() || former.address().equals(address)) {
+                return;
+            }
+            primary = new NodePool(address, config, poolConfig);
+        }
+        former.close();
     }
 
     @Override
-    protected SentinelConnectionFactory defaultSentinelConnectionFactory() {
-        return QuietSentinel::new;
+    public Connection getConnection() {
+        return primary.getResource();
+    }
+
+    @Override
+    public Connection getConnection(CommandArguments command) {
+        return getConnection();
+    }
+
+    @Override
+    public Map<HostAndPort, NodePool> getConnectionMap() {
+        return primary.getConnectionMap();
     }
 
     @Override
     public void close() {
-        super.close();
-        List<SentinelListener> listeners = List.copyOf(sentinelListeners);
-        DaemonThreads.create(() -> listeners.forEach(SentinelConnections::end), "redtier-sentinels-end")
-                .start();
-    }
-
-    private static void end(SentinelListener listener) {
-        try {
-            for (int i = 0; i < TRIES && listener.isAlive(); i++) {
-                listener.shutdown();
-                TimeUnit.MILLISECONDS.timedJoin(listener, 50);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        synchronized (this) {
+            announcements.close();
         }
+        primary.close();
     }
 
-    /**
-     * A sentinel sends nothing between failovers, so its subscription times out regularly. Jedis would log that as a lost
-     * connection. When the subscription returns normally instead, Jedis reconnects at once and asks for the primary
-     * again, which fails and is logged if the sentinel is really gone.
-     */
-    private static final class QuietSentinel extends Jedis {
-        QuietSentinel(HostAndPort address, JedisClientConfig config) {
-            super(address, config);
+    /** A sentinel is silent between failovers, so the subscription times out regularly, which is no failure. */
+    private final class Listener implements Runnable {
+        private final HostAndPort sentinel;
+        private final OutageLog log;
+        private long failures;
+
+        Listener(HostAndPort sentinel, OutageLog log) {
+            this.sentinel = sentinel;
+            this.log = log;
         }
 
         @Override
-        public void subscribe(JedisPubSub subscription, String... channels) {
-            try {
-                super.subscribe(subscription, channels);
-            } catch (JedisConnectionException e) {
-                if (!(e.getCause() instanceof SocketTimeoutException)) {
-                    throw e;
+        public void run() {
+            while (!announcements.isClosed()) {
+                try {
+                    announcements.run(sentinel, sentinelConfig, own -> moveTo(ask(own)), switches(), "+switch-master");
+                } catch (RuntimeException | Error e) {
+                    if (!announcements.isClosed()) {
+                        log.failed(e);
+                        LockSupport.parkNanos(
+                                Backoff.pause(failures++, Backoff.LONGEST).toNanos());
+                    }
                 }
             }
+        }
+
+        private JedisPubSub switches() {
+            return new JedisPubSub() {
+                @Override
+                public void onSubscribe(String channel, int count) {
+                    failures = 0;
+                    log.recovered();
+                }
+
+                @Override
+                public void onMessage(String channel, String message) {
+                    // The name, and the host and port of the former and of the new primary.
+                    String[] words = message.split(" ", -1);
+                    if (words.length >= 5 && words[0].equals(name)) {
+                        moveTo(new HostAndPort(words[3], Integer.parseInt(words[4])));
+                    }
+                }
+            };
         }
     }
 }

@@ -38,14 +38,21 @@ public final class Subscriptions {
     /**
      * Runs a subscription until it ends or is silent for too long; blocks its thread.
      *
+     * @param first uses the connection before it subscribes
      * @throws JedisException if the connection breaks
      */
-    void run(HostAndPort address, JedisClientConfig config, JedisPubSub subscription, String... channels) {
+    void run(
+            HostAndPort address,
+            JedisClientConfig config,
+            Consumer<Connection> first,
+            JedisPubSub subscription,
+            String... channels) {
         // Not from the pool, which is for calls.
         SubscriberConnection own = new SubscriberConnection(address, config, subscription);
         running.add(own);
         try {
             if (!closed) {
+                first.accept(own);
                 subscription.proceed(own, channels);
             }
         } catch (JedisException e) {

@@ -10,6 +10,7 @@ import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.reconnect.WarningThrottle;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ public final class TagLogs implements AutoCloseable {
     /** Separate from the application's callbacks, because a blocking read may wait for these calls in a callback. */
     private final AsyncCalls calls;
 
+    private final WarningThrottle warnings = new WarningThrottle();
     private final Map<Place, TagLog> logs = new ConcurrentHashMap<>();
 
     private record Place(RedisConnection redis, String keyPrefix) {}
@@ -141,10 +143,13 @@ public final class TagLogs implements AutoCloseable {
         List<Target> tags =
                 Arrays.stream(hashes).<Target>mapToObj(Target.Tag::new).toList();
         caches.forEach((name, policy) -> pending.of(name).add(policy, tags, null));
-        LOG.warn(
-                "could not invalidate tags, so the caches {} may serve outdated values until this instance has repeated the invalidation: {}",
-                caches.keySet(),
-                cause.getMessage());
+        if (warnings.isDue()) {
+            LOG.warn(
+                    "could not invalidate tags, so the caches {} may serve outdated values until this instance has repeated the invalidation"
+                            + " (logged once a minute): {}",
+                    caches.keySet(),
+                    cause.getMessage());
+        }
         return false;
     }
 

@@ -19,6 +19,7 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -84,9 +85,10 @@ class FailureTableIT {
         ClusterEntry entry = Documents.standalone(node.address());
         supervisor = new ClientSupervisor(
                 "shop",
-                () -> Clients.create(entry, SETTINGS, new ClusterNodes()),
+                log -> Clients.create(entry, SETTINGS, new ClusterNodes(), log),
                 new NodeHealth("shop"),
-                new Subscriptions(SETTINGS.commandTimeout()));
+                new Subscriptions(SETTINGS.commandTimeout()),
+                Map::of);
         eventually().until(supervisor::isTrusted);
         supervisor.close();
         slots =

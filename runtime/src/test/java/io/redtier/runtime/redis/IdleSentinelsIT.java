@@ -3,12 +3,12 @@ package io.redtier.runtime.redis;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.testredis.RedisServers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.util.Delay;
 
 class IdleSentinelsIT {
     @Test
@@ -34,7 +33,7 @@ class IdleSentinelsIT {
         try (RedisServers servers = new RedisServers()) {
             RedisServers.Server primary = servers.primary();
             RedisServers.Server sentinel = servers.sentinels("shop", primary, 0).get(0);
-            String lost = "Lost connection to Sentinel " + sentinel.address();
+            String lost = "sentinel " + sentinel.address() + " of shop is unavailable";
             System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
             try (SentinelConnections connections = new SentinelConnections(
                     "shop",
@@ -42,7 +41,7 @@ class IdleSentinelsIT {
                     new ConnectionPoolConfig(),
                     Set.of(HostAndPort.from(sentinel.address())),
                     config,
-                    Delay.constant(Duration.ofMillis(100)))) {
+                    new OutageLog("shop", System::nanoTime))) {
                 Set<String> subscribers = new HashSet<>();
                 eventually("the subscription is renewed twice").until(() -> {
                     try (Jedis redis = sentinel.connect()) {
@@ -54,7 +53,7 @@ class IdleSentinelsIT {
                     return subscribers.size() >= 3;
                 });
                 assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain(lost);
-                assertThat(connections.getCurrentMaster()).hasToString(primary.address());
+                assertThat(connections.primary()).hasToString(primary.address());
 
                 sentinel.kill();
                 eventually("the loss is logged")

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.redtier.runtime.redis.health.CallFailedException;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.health.NodeHealth;
+import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
 import io.redtier.runtime.testing.Documents;
 import io.redtier.runtime.testing.RedisClusters;
@@ -147,7 +148,8 @@ class SuspendedNodeIT {
         return Clients.create(
                         Documents.cluster(List.of(node.address())),
                         new ConnectionSettings(Path.of("none"), timeout, 16, true),
-                        nodes)
+                        nodes,
+                        new OutageLog("shop", System::nanoTime))
                 .jedis();
     }
 

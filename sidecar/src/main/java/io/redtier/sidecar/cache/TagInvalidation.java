@@ -2,6 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CacheAction;
 import io.redtier.runtime.contract.TagNames;
+import io.redtier.runtime.redis.reconnect.WarningThrottle;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.vertx.core.Future;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 record TagInvalidation(
         Function<Collection<String>, CompletionStage<Boolean>> invalidate, CachePurge purge, ThrottledPurge throttled) {
     private static final Logger LOG = LoggerFactory.getLogger(TagInvalidation.class);
+    private static final WarningThrottle WARNINGS = new WarningThrottle();
 
     /** The capacity of the log of invalidated tags. With more tags, all values with tags would be loaded again anyway. */
     private static final int MAX_TAGS = 50_000;
@@ -72,8 +74,13 @@ record TagInvalidation(
             LOG.warn("ignoring invalid tags in the app's {} header: {}", TagHeaders.INVALIDATE, problem);
         }
         return Future.fromCompletionStage(invalidate.apply(tags), Vertx.currentContext())
-                .onFailure(failure -> LOG.warn(
-                        "could not invalidate tags, so outdated responses may be served: {}", failure.getMessage()))
+                .onFailure(failure -> {
+                    if (WARNINGS.isDue()) {
+                        LOG.warn(
+                                "could not invalidate tags, so outdated responses may be served (logged once a minute): {}",
+                                failure.getMessage());
+                    }
+                })
                 .<Void>mapEmpty()
                 .otherwiseEmpty();
     }

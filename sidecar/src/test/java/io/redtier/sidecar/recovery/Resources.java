@@ -43,7 +43,7 @@ final class Resources {
         Thread[] threads = new Thread[2 * group.activeCount() + 100];
         Arrays.stream(threads, 0, group.enumerate(threads))
                 .map(Thread::getName)
-                .filter(name -> name.startsWith("redtier-") || name.contains("SentinelListener"))
+                .filter(name -> name.startsWith("redtier-"))
                 .map(name -> name.replaceAll("(?<=redtier-queue).*|-[0-9]+$|-\\[.*", ""))
                 .forEach(kind -> counts.merge(kind, 1, Integer::sum));
         for (RestartableRedis node : Stream.concat(redis.dataNodes.stream(), redis.sentinels.stream())
