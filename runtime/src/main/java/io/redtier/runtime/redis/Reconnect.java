@@ -7,8 +7,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One attempt of the {@link ClientSupervisor} to find a working client. A timeout alone is no reason for a new client, because Redis
- * may be busy or have paused writes. The old client stays if new connections lead to the same primary, and a subscription answers a
- * PING, which shows that open connections still work.
+ * may be busy or have paused writes. The old client stays if new connections lead to the same primary, unless its
+ * subscriptions ignore a PING, which shows that open connections are cut off.
  */
 final class Reconnect {
     private static final Logger LOG = LoggerFactory.getLogger(Reconnect.class);

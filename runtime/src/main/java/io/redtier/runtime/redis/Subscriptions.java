@@ -106,9 +106,9 @@ public final class Subscriptions {
             return !pinged.isEmpty();
         }
 
-        /** Ends the subscriptions that do not answer soon, and returns whether any has answered. */
+        /** Ends the subscriptions that do not answer soon, and returns false if there were some and none has answered. */
         boolean disconnectSilent() {
-            if (awaitAll(pongTimeout)) {
+            if (pinged.isEmpty() || awaitAll(pongTimeout)) {
                 return true;
             }
             List<SubscriberConnection> silent =

@@ -115,13 +115,11 @@ class LoopCallsIT {
                 assertThatThrownBy(() -> redis.call(client -> client.incr("counter"), Repeat.UNSAFE))
                         .isInstanceOf(RedisUnavailableException.class);
 
-                assertThat(redis.loopRoutes().find("hit", true)).isNotNull();
+                assertThat(read("hit")).isTrue();
+                runUntil(() -> !outcomes.isEmpty());
+                assertThat(outcomes.remove(0)).isEqualTo("value");
             }
-            runUntil(() -> read("hit"));
-            runUntil(() -> !outcomes.isEmpty());
         }
-
-        assertThat(outcomes).containsExactly("value");
     }
 
     @Test
