@@ -1,8 +1,8 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class Subscriptions {
                 subscription.proceed(own, channels);
             }
         } catch (JedisException e) {
-            if (!own.ended && !(e.getCause() instanceof SocketTimeoutException)) {
+            if (!own.ended && !Failure.of(e).isSilence()) {
                 throw e;
             }
             LOG.debug("the subscription to {} was disconnected or stopped responding", List.of(channels));
