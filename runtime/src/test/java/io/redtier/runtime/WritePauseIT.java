@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -144,6 +145,36 @@ class WritePauseIT {
                         : Documents.sentinel(List.of(
                                 servers.sentinels("shop", primary, 0).get(0).address())));
         return List.of(primary);
+    }
+
+    @Test
+    void aBusyKeyIsLoadedDuringAPauseByOneCallerAtATime() throws Exception {
+        pause(startIn(ClusterEntry.Mode.Standalone));
+        Cache<Integer> products = redtier.cache("products", Integer.class);
+        AtomicInteger origin = new AtomicInteger();
+        AtomicInteger loading = new AtomicInteger();
+        List<Future<?>> calls = new CopyOnWriteArrayList<>();
+        Runnable changeAndRead = () -> {
+            int written = origin.incrementAndGet();
+            Lookup<Integer> found = products.get("busy", key -> {
+                assertThat(loading.incrementAndGet()).as("loads in flight").isOne();
+                int read = origin.get();
+                eventually("a later caller has changed the origin").until(() -> origin.get() > read);
+                loading.decrementAndGet();
+                return read;
+            });
+            assertThat(found.value()).isGreaterThanOrEqualTo(written);
+        };
+        Future<?> unused =
+                pace.scheduleAtFixedRate(() -> calls.add(threads.submit(changeAndRead)), 0, 20, TimeUnit.MILLISECONDS);
+
+        eventually().until(() -> calls.size() >= 75);
+        List<Future<?>> first = List.copyOf(calls).subList(0, 75);
+        eventually("the calls return during the pause")
+                .until(() -> first.stream().allMatch(Future::isDone));
+        for (Future<?> call : first) {
+            call.get();
+        }
     }
 
     @ParameterizedTest

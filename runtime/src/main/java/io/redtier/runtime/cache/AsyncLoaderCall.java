@@ -47,7 +47,6 @@ final class AsyncLoaderCall<T> {
 
     private void complete(T value, Throwable failure) {
         if (failure == null) {
-            load.freeSlot();
             result.complete(value);
         } else {
             result.completeExceptionally(AsyncOperations.cause(failure));

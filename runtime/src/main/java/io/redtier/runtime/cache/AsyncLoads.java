@@ -5,13 +5,12 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.Miss.Next;
-import io.redtier.runtime.cache.format.EncodedEntry;
-import io.redtier.runtime.cache.format.ValueCodec;
+import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.proxy.CacheSteps.Claim;
 import io.redtier.runtime.proxy.CacheSteps.Found;
-import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
@@ -35,7 +34,9 @@ final class AsyncLoads {
     /** Gets the value of a miss for a call that has left its caller's thread. */
     <T> CompletableFuture<Lookup<T>> load(
             Miss<T> miss, Supplier<Next<T>> first, AsyncCacheLoader<? extends T> loader, LoadContexts contexts) {
-        return new Run<>(miss, load -> lead(miss, load, loader, contexts), Function.<Lookup<T>>identity()).run(first);
+        return new Run<T, Lookup<T>>(
+                        miss, load -> run(miss.begin(load, KeyFill.Runner.LIBRARY), loader, contexts), found -> found)
+                .run(first);
     }
 
     /** As {@link #load}, for a caller that gets a lease and runs the load itself. */
@@ -43,7 +44,7 @@ final class AsyncLoads {
         return new Run<T, Claim<T>>(
                         miss,
                         load -> CompletableFuture.completedFuture(
-                                new Claim<>(null, ClaimedLease.of(miss, load, false))),
+                                new Claim<>(null, new ClaimedLease<>(miss.begin(load, KeyFill.Runner.CLAIMANT)))),
                         found -> new Claim<>(new Found<>(found.value(), found.source(), false), null))
                 .run(first);
     }
@@ -81,19 +82,19 @@ final class AsyncLoads {
             try {
                 next = step.get();
             } catch (RuntimeException | Error e) {
-                return release(miss).thenCompose(released -> CompletableFuture.failedFuture(e));
+                return miss.leave().send(operations.calls()).thenCompose(released -> CompletableFuture.failedFuture(e));
             }
-            if (next.result() != null) {
-                return release(miss).thenApply(released -> found.apply(next.result()));
+            if (next instanceof Next.Done<T> done) {
+                return miss.leave().send(operations.calls()).thenApply(released -> found.apply(done.result()));
             }
-            if (next.reads()) {
-                return deferred(CompletableFuture.completedFuture(miss.lease().store())
-                                .thenCompose(store -> miss.stale().fetch(operations, store)))
-                        .thenCompose(parts -> start(() -> miss.read(parts)));
+            if (next instanceof Next.Wait<T> wait) {
+                return wait.turn().isDone()
+                        ? wait.turn().thenCompose(turn -> take(turn, false))
+                        : wait.turn().thenComposeAsync(turn -> take(turn, true), operations.callbacks());
             }
-            return next.turn().isDone()
-                    ? next.turn().thenCompose(turn -> take(turn, false))
-                    : next.turn().thenComposeAsync(turn -> take(turn, true), operations.callbacks());
+            return deferred(CompletableFuture.completedFuture(miss.store())
+                            .thenCompose(store -> miss.stale().fetch(operations, store)))
+                    .thenCompose(parts -> start(() -> miss.read(parts)));
         }
 
         private CompletableFuture<R> take(Turn turn, boolean waited) {
@@ -139,87 +140,29 @@ final class AsyncLoads {
         throw new CompletionException(AsyncOperations.cause(failure));
     }
 
-    /** As {@link BlockingLoads#lead}. */
-    <T> CompletableFuture<Lookup<T>> lead(
-            Miss<T> miss, Load load, AsyncCacheLoader<? extends T> loader, LoadContexts contexts) {
-        if (!miss.granted()) {
-            miss.origin().meters().count(CacheMeters.Event.BYPASS);
-        }
-        long start = System.nanoTime();
-        AsyncLoaderCall<T> call = new AsyncLoaderCall<>(load, contexts);
+    /** As {@link BlockingLoads#run}. */
+    <T> CompletableFuture<Lookup<T>> run(KeyFill<T> fill, AsyncCacheLoader<? extends T> loader, LoadContexts contexts) {
+        AsyncLoaderCall<T> call = new AsyncLoaderCall<>(fill.load(), contexts);
         CompletableFuture<Lookup<T>> result = call.result()
                 .thenCompose(value -> call.lacksContext()
-                        ? keepToCaller(miss, load, value)
-                        : store(miss, value, System.nanoTime() - start).thenApply(stored -> {
-                            miss.share(load, value, stored);
-                            return miss.loaded(value);
-                        }))
-                .exceptionallyCompose(failure -> endFailed(miss, load, AsyncOperations.cause(failure))
-                        .thenCompose(released -> {
-                            load.fail(AsyncOperations.cause(failure));
-                            return CompletableFuture.failedFuture(AsyncOperations.cause(failure));
-                        }));
+                        ? keepToCaller(fill, value)
+                        : fill.finish(new Outcome.Value<>(value), operations.calls())
+                                .thenApply(stored -> fill.lookup(value)))
+                .exceptionallyCompose(failure -> fill.finish(
+                                new Outcome.Failed<>(AsyncOperations.cause(failure)), operations.calls())
+                        .thenCompose(ended -> CompletableFuture.failedFuture(AsyncOperations.cause(failure))));
         // Last, so that the tagger and the expiry run where the result is completed, with the context.
-        call.start(miss.key(), loader);
+        call.start(fill.entry().key(), loader);
         return result;
     }
 
     /** Neither stores nor shares a value that may belong to another tenant. */
-    private <T> CompletableFuture<Lookup<T>> keepToCaller(Miss<T> miss, Load load, T value) {
-        if (miss.granted()) {
-            miss.origin().meters().count(CacheMeters.Event.BYPASS);
+    private <T> CompletableFuture<Lookup<T>> keepToCaller(KeyFill<T> fill, T value) {
+        if (fill.lease().isHeld()) {
+            fill.entry().origin().meters().count(CacheMeters.Event.BYPASS);
         }
-        return release(miss).thenApply(released -> {
-            load.abandon();
-            return new Lookup<>(value, Lookup.Source.BYPASS);
-        });
-    }
-
-    private <T> CompletableFuture<?> endFailed(Miss<T> miss, Load load, Throwable failure) {
-        boolean answer = miss.failed(failure);
-        load.freeSlot();
-        return answer ? write(miss.lease(), null) : release(miss);
-    }
-
-    /** Gives whether the value is stored. */
-    private <T> CompletableFuture<Boolean> store(Miss<T> miss, T value, long nanos) {
-        if (!miss.writes()) {
-            return CompletableFuture.completedFuture(false);
-        }
-        LeasedLoad<T> load = miss.lease();
-        CacheSnapshot<T> snapshot = load.snapshot();
-        EncodedEntry<T> encoded = load.item(
-                value, snapshot.meters().loaded(nanos), snapshot.policy().ttl());
-        return write(load, encoded)
-                .thenCompose(stored -> !stored && load.removesStale(encoded)
-                        ? write(load, null)
-                        : CompletableFuture.completedFuture(stored));
-    }
-
-    /** @param encoded null deletes the previous value */
-    private <T> CompletableFuture<Boolean> write(LeasedLoad<T> load, EncodedEntry<T> encoded) {
-        CacheStore store = load.store();
-        CompletableFuture<Boolean> stored = encoded == null
-                ? store.eval(operations.calls(), CacheStore.STORE, store.removeCall(load.owner()))
-                        .thenApply(reply -> load.removed(ScriptValues.isOne(reply)))
-                : load.writeOf(encoded).run(operations.calls()).thenApply(outcome -> load.stored(encoded, outcome));
-        return stored.exceptionally(failure -> {
-            load.notStored(encoded, failure);
-            return false;
-        });
-    }
-
-    /** Never fails: without Redis the lease is released later. */
-    private <T> CompletableFuture<Void> release(Miss<T> miss) {
-        if (!miss.granted()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        CacheStore store = miss.lease().store();
-        return store.eval(
-                        operations.calls(),
-                        CacheStore.RELEASE,
-                        store.releaseCall(miss.lease().owner()))
-                .handle((reply, failure) -> null);
+        return fill.finish(new Outcome.Abandoned<>(), operations.calls())
+                .thenApply(ended -> new Lookup<>(value, Lookup.Source.BYPASS));
     }
 
     /**
@@ -231,38 +174,16 @@ final class AsyncLoads {
             Refresher refresher,
             CacheSnapshot<T> snapshot,
             String key,
-            ValueCodec.Decoded<T> served,
+            Decoded<T> served,
             AsyncCacheLoader<? extends T> loader,
             LoadContexts contexts) {
-        long left = served == null || served.value() == null ? -1 : refresher.begin(snapshot, key, served.metadata());
-        if (left < 0) {
+        Refresher.Due due = served == null || served.value() == null ? null : Refresher.due(snapshot, served.metadata());
+        if (due == null) {
             contexts.end();
             return;
         }
-        Load load = Refresher.tryStart(snapshot, key);
-        if (load == null) {
-            contexts.end();
-            refresher.end(key);
-            return;
-        }
-        LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
-        Future<?> unused = operations
-                .run(() -> lease.store()
-                        .eval(
-                                operations.calls(),
-                                CacheStore.REFRESH,
-                                lease.store().refreshCall(lease.owner(), snapshot.lease(), left))
-                        .thenCompose(granted -> ScriptValues.isOne(granted)
-                                ? lead(Miss.refreshing(lease), load, loader, contexts)
-                                        .thenAccept(loaded -> snapshot.meters().count(CacheMeters.Event.REFRESH))
-                                : CompletableFuture.<Void>completedFuture(null)))
-                .whenComplete((done, failure) -> {
-                    contexts.end();
-                    load.abandon();
-                    refresher.end(key);
-                    if (failure != null) {
-                        refresher.failed(snapshot, failure);
-                    }
-                });
+        Future<?> unused = refresher
+                .refresh(snapshot, key, due, operations, fill -> run(fill, loader, contexts))
+                .whenComplete((done, failure) -> contexts.end());
     }
 }

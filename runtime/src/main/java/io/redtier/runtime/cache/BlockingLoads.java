@@ -4,6 +4,7 @@ import io.redtier.runtime.CacheLoader;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.Miss.Next;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.load.Turn;
 import java.util.function.Function;
 
@@ -14,32 +15,29 @@ final class BlockingLoads {
 
     /** Blocks until the caller has a value. */
     static <T> Lookup<T> load(Miss<T> miss, Next<T> first, CacheLoader<? extends T> loader) {
-        return await(miss, first, found -> found, load -> lead(miss, load, loader));
+        return await(miss, first, found -> found, load -> run(miss.begin(load, KeyFill.Runner.LIBRARY), loader));
     }
 
     /**
      * Blocks until the caller has a value or is to load it.
      *
-     * @param onLoad becomes responsible for ending the load and its lease
+     * @param onLoad must call {@link Miss#begin}
      */
     static <T, R> R await(Miss<T> miss, Next<T> first, Function<Lookup<T>, R> onValue, Function<Load, R> onLoad) {
-        boolean leading = false;
         try {
             Next<T> next = first;
-            while (next.result() == null) {
-                if (next.reads()) {
+            while (!(next instanceof Next.Done<T>)) {
+                if (!(next instanceof Next.Wait<T> wait)) {
                     next = miss.read();
                     continue;
                 }
-                boolean waited = !next.turn().isDone();
-                Next<T> instead = waited ? miss.leaveUnlessPermitted(next.turn()) : null;
-                if (instead != null) {
-                    next = instead;
+                boolean waited = !wait.turn().isDone();
+                next = waited ? miss.leaveUnlessPermitted(wait) : null;
+                if (next != null) {
                     continue;
                 }
-                Turn turn = miss.await(next.turn());
+                Turn turn = miss.await(wait);
                 if (turn instanceof Load load) {
-                    leading = true;
                     Lookup<T> found = waited && miss.renews()
                             ? miss.renewed(load, () -> miss.nextAttempt().tryAcquire())
                             : null;
@@ -47,7 +45,7 @@ final class BlockingLoads {
                 }
                 next = turn instanceof Turn.Ask ask ? miss.ask(ask) : miss.after(turn);
             }
-            return onValue.apply(next.result());
+            return onValue.apply(((Next.Done<T>) next).result());
         } catch (RuntimeException e) {
             Lookup<T> last = miss.servesStaleAfter(e) ? miss.stale().read() : null;
             if (last == null) {
@@ -55,51 +53,23 @@ final class BlockingLoads {
             }
             return onValue.apply(last);
         } finally {
-            if (miss.granted() && !leading) {
-                miss.lease().release();
-            }
+            miss.leave().send();
         }
     }
 
-    /** Calls the loader, stores the value if the lease is held, and ends the load. */
-    static <T> Lookup<T> lead(Miss<T> miss, Load load, CacheLoader<? extends T> loader) {
-        Origin origin = miss.origin();
-        LeasedLoad<T> lease = miss.lease();
+    /** Calls the loader, and finishes the fill. */
+    static <T> Lookup<T> run(KeyFill<T> fill, CacheLoader<? extends T> loader) {
+        String key = fill.entry().key();
+        if (fill.reloads()) {
+            fill.load().runsFor(key, true);
+        }
         try {
-            if (!miss.granted()) {
-                origin.meters().count(CacheMeters.Event.BYPASS);
-            }
-            if (miss.reloads()) {
-                load.runsFor(miss.key(), true);
-            }
-            long start = System.nanoTime();
-            T value = load.call(() -> LoaderCalls.load(origin.cache(), miss.key(), loader));
-            load.freeSlot();
-            boolean stored = miss.writes()
-                    && lease.store(
-                            value,
-                            origin.meters().loaded(System.nanoTime() - start),
-                            lease.snapshot().policy().ttl());
-            miss.share(load, value, stored);
-            return miss.loaded(value);
+            T value = fill.load().call(() -> LoaderCalls.load(fill.entry().origin().cache(), key, loader));
+            fill.finish(new Outcome.Value<>(value));
+            return fill.lookup(value);
         } catch (Throwable e) {
-            try {
-                releaseAfter(e, miss, load);
-            } finally {
-                load.fail(e);
-            }
+            fill.finish(new Outcome.Failed<>(e));
             throw e;
-        }
-    }
-
-    /** Frees the slot and the lease of a load that has failed. */
-    static void releaseAfter(Throwable failure, Miss<?> miss, Load load) {
-        boolean answer = miss.failed(failure);
-        load.freeSlot();
-        if (answer) {
-            miss.lease().remove();
-        } else if (miss.granted()) {
-            miss.lease().release();
         }
     }
 }

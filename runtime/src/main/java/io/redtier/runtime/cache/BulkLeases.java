@@ -69,7 +69,7 @@ final class BulkLeases<T> {
 
     /** Deletes the stale value of a key. */
     void remove(String key) {
-        load(key).remove();
+        new LeaseEnd.Remove(load(key)).send();
     }
 
     private LeasedLoad<T> load(String key) {
@@ -85,7 +85,7 @@ final class BulkLeases<T> {
     }
 
     /** Stores the loaded values whose leases are held, and counts the load. */
-    void store(Collection<String> keys, Map<String, T> values, long loadNanos) {
+    void store(Collection<String> keys, Function<String, T> values, long loadNanos) {
         List<String> storable = keys.stream()
                 .filter(key -> holds(key) || stores.get(key).reloads())
                 .toList();
@@ -97,7 +97,7 @@ final class BulkLeases<T> {
         Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
         for (String key : storable) {
             EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
-                    snapshot, key, values.get(key), version, millis, ChronoUnit.FOREVER.getDuration());
+                    snapshot, key, values.apply(key), version, millis, ChronoUnit.FOREVER.getDuration());
             if (encoded != null && holds(key)) {
                 toStore.put(key, encoded);
             } else if (encoded == null ? stores.get(key).reloads() : load(key).removesStale(encoded)) {

@@ -12,6 +12,7 @@ import io.redtier.runtime.load.BulkWait;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.load.Turn;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,7 +85,7 @@ final class BulkRead<T> {
     }
 
     private List<String> missing() {
-        return found.keySet().stream().filter(key -> found.get(key) == null).toList();
+        return BulkFill.missing(found);
     }
 
     private void read() {
@@ -291,26 +292,14 @@ final class BulkRead<T> {
             missing().forEach(key -> found.put(key, snapshot.origin().outcome(snapshot, key, turn)));
             return;
         }
+        BulkFill<T> fill = new BulkFill<>(load, snapshot, leases, reloads, found);
         try {
-            try {
-                if (renews) {
-                    renewLeases();
-                }
-                query(missing(), load);
-            } catch (RuntimeException e) {
-                reloads.failed(missing(), e, leases);
-                throw e;
-            } finally {
-                load.freeSlot();
-                leases.release();
+            if (renews) {
+                renewLeases();
             }
-            load.share(key -> SharedValue.of(
-                    snapshot,
-                    key,
-                    found.get(key).value(),
-                    leases.hasStored(key) || found.get(key).isHit()));
+            fill.finish(new Outcome.Value<>(fill.query(loader)));
         } catch (Throwable e) {
-            load.fail(e, Set.copyOf(missing()));
+            fill.finish(new Outcome.Failed<>(e));
             throw e;
         }
     }
@@ -327,22 +316,6 @@ final class BulkRead<T> {
                     keys.stream().filter(key -> found.get(key) == null).toList()));
             LOG.debug("cache \"{}\" could not renew its load leases", snapshot.name(), e);
         }
-    }
-
-    private void query(List<String> keys, Load load) {
-        if (keys.isEmpty()) {
-            return;
-        }
-        snapshot.meters().count(Event.BYPASS, (int)
-                keys.stream().filter(key -> !leases.holds(key)).count());
-        long start = System.nanoTime();
-        Map<String, T> values =
-                load.call(() -> LoaderCalls.loadAll(snapshot.name(), new LinkedHashSet<>(keys), loader));
-        load.freeSlot();
-        keys.forEach(key ->
-                found.put(key, new Lookup<>(values.get(key), leases.holds(key) ? Source.LOADED : Source.BYPASS)));
-        reloads.loaded(keys);
-        leases.store(keys, values, System.nanoTime() - start);
     }
 
     /** Loads the values of a cache that is not active. */

@@ -172,9 +172,13 @@ record CacheStore(
     /** Releases a load's lease in the background, as soon as Redis is available. */
     void releaseLater(String owner) {
         // A shared lease makes nobody wait, and other loads may still store under it.
-        if (!owner.equals(NOBODY) && !owner.startsWith("ls")) {
+        if (!owner.equals(NOBODY) && !isShared(owner)) {
             releaseLater(RELEASE, bytes(owner));
         }
+    }
+
+    static boolean isShared(String owner) {
+        return owner.startsWith("ls");
     }
 
     private void releaseLater(Script script, byte[] owner) {

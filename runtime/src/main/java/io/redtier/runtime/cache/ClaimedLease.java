@@ -2,125 +2,97 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.cache.format.UnpackLimit;
-import io.redtier.runtime.load.Load;
+import io.redtier.runtime.contract.TagNames;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.proxy.CacheLease;
+import io.redtier.runtime.tag.EntryTags;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The lease of a caller that runs a load itself. Its end passes the outcome to the callers that wait in this process. Thread-safe. */
 public final class ClaimedLease<T> implements CacheLease<T> {
 
-    private final Miss<T> miss;
-    private final Load load;
-    private final CacheLease<T> inRedis;
+    private final KeyFill<T> fill;
+    private final List<String> tags;
 
-    private ClaimedLease(Miss<T> miss, Load load, CacheLease<T> inRedis) {
-        this.miss = miss;
-        this.load = load;
-        this.inRedis = inRedis;
+    ClaimedLease(KeyFill<T> fill) {
+        this(fill, List.of());
     }
 
-    /** @param background whether no caller waits for the value, so that the load counts as a refresh */
-    static <T> ClaimedLease<T> of(Miss<T> miss, Load load, boolean background) {
-        load.expireAfterLease();
-        if (!miss.writes()) {
-            miss.origin().meters().count(CacheMeters.Event.BYPASS);
-            return new ClaimedLease<>(miss, load, null);
-        }
-        return new ClaimedLease<>(miss, load, new HeldLease<>(miss.lease(), background, System.nanoTime(), true));
+    private ClaimedLease(KeyFill<T> fill, List<String> tags) {
+        this.fill = fill;
+        this.tags = tags;
     }
 
     /** Returns whether only this process knows the lease, so that the value is not stored. */
     public boolean isLocal() {
-        return inRedis == null;
-    }
-
-    @Override
-    public boolean store(T value, Duration atMost) {
-        load.freeSlot();
-        try {
-            boolean stored = inRedis != null && inRedis.store(value, atMost);
-            miss.share(load, value, stored);
-            return stored;
-        } finally {
-            load.abandon();
-        }
-    }
-
-    @Override
-    public boolean storeAt(String key, T value, Duration kept) {
-        return inRedis != null && inRedis.storeAt(key, value, kept);
-    }
-
-    @Override
-    public void release() {
-        end(load::abandon);
-    }
-
-    /** As {@link #release}, for a lease that has not reached its caller. */
-    public void decline() {
-        end(load::decline);
-    }
-
-    /** As {@link #release}, for a load that failed. Callers that have shared two failed loads get this failure. */
-    public void fail(RuntimeException cause) {
-        if (miss.failed(cause)) {
-            removeStale();
-        }
-        end(() -> load.fail(cause));
-    }
-
-    /** Returns the stored value that {@code staleIfError} allows after {@link #fail}, or null. */
-    public Lookup<T> lastGood() {
-        return reloads() ? miss.stale().read() : null;
-    }
-
-    /** As {@link #lastGood()}, with another limit of decompression. */
-    public Lookup<T> lastGood(UnpackLimit limit) {
-        return reloads() ? new StaleValue<>(miss.stale().snapshot().unpacking(limit), miss.key()).read() : null;
+        return !fill.writes();
     }
 
     /** Returns whether the load replaces a stale value. */
     public boolean reloads() {
-        return miss.reloads();
+        return fill.reloads();
     }
 
-    private void removeStale() {
-        if (reloads() && miss.writes()) {
-            miss.lease().remove();
+    @Override
+    public boolean store(T value, Duration atMost) {
+        return fill.finish(new Outcome.Value<>(value, atMost, tags));
+    }
+
+    @Override
+    public boolean storeAt(String key, T value, Duration kept) {
+        if (isLocal()) {
+            return false;
         }
+        LeasedLoad<T> load = fill.lease().load().tagged(tags);
+        return new StepWrite<>(key, value, kept).put(load.snapshot(), load.version());
+    }
+
+    @Override
+    public void release() {
+        fill.finish(new Outcome.Abandoned<>());
+    }
+
+    /** As {@link #release}, for a lease under which nothing was loaded, so that it does not count as a load. */
+    void releaseUnused() {
+        fill.skipCount();
+        decline();
+    }
+
+    /** As {@link #release}, for a lease that has not reached its caller. */
+    public void decline() {
+        fill.finish(new Outcome.Declined<>());
+    }
+
+    /** As {@link #release}, for a load that failed. Callers that have shared two failed loads get this failure. */
+    public void fail(RuntimeException cause) {
+        fill.finish(new Outcome.Failed<>(cause));
     }
 
     /** As {@link #release}, for a value that cannot be passed on. It removes a stale value, and the waiting callers run their own loads. */
     public void releaseUnshared() {
-        removeStale();
-        end(() -> {
-            load.stopSharing();
-            load.abandon();
-        });
+        fill.finish(new Outcome.Unshared<>(reloads()));
     }
 
-    private void end(Runnable outcome) {
-        if (reloads()) {
-            miss.stale().endWithoutLease();
-        }
-        load.freeSlot();
-        try {
-            if (inRedis != null) {
-                inRedis.release();
-            }
-        } finally {
-            outcome.run();
-        }
+    /** Returns the stored value that {@code staleIfError} allows after {@link #fail}, or null. */
+    public Lookup<T> lastGood(UnpackLimit limit) {
+        return reloads()
+                ? new StaleValue<>(fill.entry().snapshot().unpacking(limit), fill.entry().key()).read()
+                : null;
     }
 
     @Override
-    public CacheLease<T> tagged(Collection<String> tags) {
-        return inRedis == null ? this : new ClaimedLease<>(miss, load, inRedis.tagged(tags));
+    public CacheLease<T> tagged(Collection<String> more) {
+        return new ClaimedLease<>(fill, Stream.concat(tags.stream(), more.stream()).toList());
     }
 
     @Override
-    public boolean isInvalidated(Collection<String> tags) {
-        return inRedis != null && inRedis.isInvalidated(tags);
+    public boolean isInvalidated(Collection<String> others) {
+        LeasedLoad<T> load = fill.lease().load();
+        return !isLocal()
+                && load.snapshot().tagging().isEnabled()
+                && !load.snapshot().isCurrent(new EntryTags(TagNames.hashes(others), load.version().tagPosition()));
     }
 }

@@ -16,7 +16,6 @@ import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.load.Caller;
-import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.PolicyStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -201,32 +200,10 @@ public final class LabeledCache {
             String key,
             Decoded<LabeledEntry> found,
             AsyncCacheLoader<LabeledEntry> loader) {
-        long left = refresher.begin(snapshot, key, found.metadata());
-        if (left < 0) {
-            return;
-        }
-        Load load = Refresher.tryStart(snapshot, key);
-        boolean started = false;
-        try {
-            LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
-            if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
-                started = true;
-                Future<?> unused = loads.lead(Miss.refreshing(lease), load, loader, LoadContexts.none(operations))
-                        .whenComplete((loaded, failure) -> {
-                            if (failure == null) {
-                                meters.count(Event.REFRESH);
-                            } else {
-                                refresher.failed(snapshot, failure);
-                            }
-                        });
-            }
-        } catch (RedisUnavailableException e) {
-            refresher.failed(snapshot, e);
-        } finally {
-            if (load != null && !started) {
-                load.abandon();
-            }
-            refresher.end(key);
+        Refresher.Due due = Refresher.due(snapshot, found.metadata());
+        KeyFill<LabeledEntry> fill = due == null ? null : refresher.tryBegin(snapshot, key, due, KeyFill.Runner.LIBRARY);
+        if (fill != null) {
+            Future<?> unused = loads.run(fill, loader, LoadContexts.none(operations));
         }
     }
 

@@ -4,9 +4,8 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.cache.near.NearCache;
-import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.redis.ScriptBatch;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -54,14 +53,22 @@ record LeasedLoad<T>(
         return of(snapshot, key, "ls" + UUID.randomUUID());
     }
 
-    /** Returns the same load under the lease of another owner. */
-    LeasedLoad<T> ownedBy(String other) {
-        return new LeasedLoad<>(snapshot, key, store, other, version, mark, kind);
+    /** Returns the lease that a reply of {@link CacheStore#joinLease} gives to this load. */
+    Lease<T> joined(byte[] reply) {
+        if (reply == null || reply.length == 0) {
+            return new Lease.None<>();
+        }
+        String holder = new String(reply, StandardCharsets.UTF_8);
+        return holder.equals(owner)
+                ? new Lease.Granted<>(this)
+                : new Lease.Joined<>(new LeasedLoad<>(snapshot, key, store, holder, version, mark, kind));
     }
 
-    /** Returns the same load for a value that also gets these tags. */
+    /** Returns the same load for a value that also gets these tags, if the cache enables tags. */
     LeasedLoad<T> tagged(Collection<String> tags) {
-        return new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark, kind);
+        return tags.isEmpty() || !snapshot.tagging().isEnabled()
+                ? this
+                : new LeasedLoad<>(snapshot.taggedBy((same, value) -> tags), key, store, owner, version, mark, kind);
     }
 
     /** Returns the same load as the replacement of a stale value. */
@@ -94,22 +101,6 @@ record LeasedLoad<T>(
                 Long.MAX_VALUE);
     }
 
-    /**
-     * Stores a loaded value and releases the lease. A value that the policy does not store, such as an absence without
-     * {@code negativeTtl}, deletes the previous one: the origin no longer has it.
-     *
-     * @param atMost longest time to keep it, if the policy's is longer
-     * @return whether the value is stored; not if the lease has expired or Redis is unavailable
-     */
-    boolean store(T value, int loadMillis, Duration atMost) {
-        EncodedEntry<T> encoded = item(value, loadMillis, atMost);
-        boolean stored = write(encoded);
-        if (!stored && removesStale(encoded)) {
-            remove();
-        }
-        return stored;
-    }
-
     /** Returns whether an entry is a "not found", which must remove the stale value even if it cannot be stored. */
     boolean removesStale(EncodedEntry<T> encoded) {
         return store.reloads()
@@ -117,32 +108,8 @@ record LeasedLoad<T>(
                 && snapshot.codec().isAbsence(encoded.value().value());
     }
 
-    /** Deletes the previous value, and releases the lease. */
-    void remove() {
-        uninterrupted(() -> write(null));
-    }
-
-    private boolean write(EncodedEntry<T> encoded) {
-        try {
-            return encoded == null
-                    ? removed(store.removeUnderLease(owner))
-                    : stored(encoded, writeOf(encoded).run());
-        } catch (RedisUnavailableException e) {
-            notStored(encoded, e);
-            return false;
-        }
-    }
-
     ValueWrite writeOf(EncodedEntry<T> encoded) {
         return new ValueWrite(snapshot, store, kind, owner, encoded);
-    }
-
-    /** Ends the deletion of the previous value. Returns false, because no value is stored. */
-    boolean removed(boolean leaseHeld) {
-        if (leaseHeld) {
-            snapshot.invalidateNear(key);
-        }
-        return false;
     }
 
     /** Ends a store, and returns whether the value is stored. */
@@ -155,21 +122,8 @@ record LeasedLoad<T>(
         return outcome == ValueWrite.Outcome.STORED;
     }
 
-    /** @param encoded null if the previous value was to be deleted, which is repeated later for a stale one */
-    void notStored(EncodedEntry<T> encoded, Throwable cause) {
-        if (encoded == null && store.reloads()) {
-            snapshot.pending().add(snapshot.policy(), Target.keys(List.of(key)), null);
-        }
-        notStored(cause);
-    }
-
     void notStored(Throwable cause) {
         LOG.debug("cache \"{}\" could not store a loaded value", snapshot.name(), cause);
-    }
-
-    /** What is stored of a loaded value; null: nothing. */
-    EncodedEntry<T> item(T value, int loadMillis, Duration atMost) {
-        return EntryEncoder.encodeLoaded(snapshot, key, value, version, loadMillis, atMost);
     }
 
     void release() {

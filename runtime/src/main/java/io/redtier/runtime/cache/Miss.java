@@ -3,8 +3,10 @@ package io.redtier.runtime.cache;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.cache.KeyFill.Purpose;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
@@ -14,13 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One caller that has missed one key. It carries out the turns that {@link io.redtier.runtime.load.CacheLoads} gives it, until
- * it has a result or a load. {@link BlockingLoads} does so in the caller's thread, and {@link AsyncLoads} without one. For one thread
+ * One caller that has missed one key. It carries out the turns that {@link CacheLoads} gives it, until
+ * it has a result or a {@link KeyFill}. {@link BlockingLoads} does so in the caller's thread, and {@link AsyncLoads} without one. For one thread
  * at a time.
  */
 final class Miss<T> {
 
-    private final Origin origin;
+    private final KeyFill.Entry<T> entry;
+    private final CacheLoads loads;
 
     /** Null if the cache is not active. */
     private final CacheSnapshot<T> snapshot;
@@ -31,31 +34,31 @@ final class Miss<T> {
     /** Null if the caller may always wait, or has left its wait. */
     private WaitPermission permission;
 
-    /** Whether the caller has joined those who ask Redis, and has not asked yet. */
-    private boolean awaitsAnswer;
-
-    /** The latest attempt to get the key's lease; null if Redis is not asked. */
-    private LeasedLoad<T> lease;
-
-    private boolean granted;
-    private boolean loadsAlone;
+    private Lease<T> lease = new Lease.None<>();
+    private Purpose purpose = Purpose.MISSING;
     private volatile boolean delayed;
 
-    /** The stale entry that this caller reloads, or null. */
-    private List<byte[]> staleParts;
+    /** How a miss continues. */
+    sealed interface Next<V> {
+        record Done<V>(Lookup<V> result) implements Next<V> {}
 
-    /** Why the request for the lease has failed, in a cache with {@code staleIfError}; otherwise null. */
-    private RedisUnavailableException leaseFailure;
+        /** With a {@link Miss#read} of the stale value. */
+        record Read<V>() implements Next<V> {}
 
-    /** How a miss continues: with a result, with a turn, or without either with a {@link Miss#read} of the stale value. */
-    record Next<V>(Lookup<V> result, CompletableFuture<Turn> turn) {
-        boolean reads() {
-            return result == null && turn == null;
-        }
+        record Wait<V>(CompletableFuture<Turn> turn, Awaited awaited) implements Next<V> {}
+    }
+
+    enum Awaited {
+        /** The first answer of Redis. */
+        REDIS,
+        LOAD,
+        /** Only a slot, for a load that is not shared. */
+        SLOT
     }
 
     Miss(Origin origin, CacheSnapshot<T> snapshot, String key, Caller caller) {
-        this.origin = origin;
+        this.entry = new KeyFill.Entry<>(origin, snapshot, key);
+        this.loads = origin.loads();
         this.snapshot = snapshot;
         this.key = key;
         this.caller = caller;
@@ -72,57 +75,76 @@ final class Miss<T> {
         return miss;
     }
 
-    /** Returns the miss of a refresh, which holds the lease. */
-    static <T> Miss<T> refreshing(LeasedLoad<T> lease) {
-        Miss<T> miss = of(lease.snapshot(), lease.key(), Caller.now());
-        miss.lease = lease.refreshing();
-        miss.granted = true;
-        return miss;
-    }
-
     /** Begins the wait. */
     Next<T> join() {
-        if (snapshot == null || origin.loads().isReplacing(key)) {
+        if (snapshot == null || loads.isReplacing(key)) {
             return alone();
         }
         nextAttempt();
-        return snapshot.policy().staleIfError() != null && stale().isPaused() ? new Next<>(null, null) : joinAskers();
+        return snapshot.policy().staleIfError() != null && stale().isPaused() ? new Next.Read<>() : joinAskers();
     }
 
     /** Begins a wait for the loads of this process only. The load then shares its lease with other instances. */
     Next<T> joinLocally() {
         nextAttempt();
-        return new Next<>(null, origin.loads().join(key, caller, false, null));
+        return joinLoads();
+    }
+
+    private Next<T> joinLoads() {
+        return new Next.Wait<>(loads.join(key, caller, false, null), Awaited.LOAD);
     }
 
     private Next<T> joinAskers() {
-        leaseFailure = null;
-        awaitsAnswer = true;
         WaitPermission required = permission;
         Runnable onDelay = required == null ? this::countDelay : () -> required.whenGranted(this::countDelay);
-        return new Next<>(null, origin.loads().join(key, caller, true, onDelay));
+        return new Next.Wait<>(loads.join(key, caller, true, onDelay), Awaited.REDIS);
+    }
+
+    private Next<T> alone() {
+        return new Next.Wait<>(loads.alone(caller), Awaited.SLOT);
+    }
+
+    private void countDelay() {
+        delayed = true;
+        entry.origin().meters().count(Event.WAIT);
     }
 
     /** Cancels a pending turn if the caller may not wait, and returns how the miss then continues; otherwise null. */
-    Next<T> leaveUnlessPermitted(CompletableFuture<Turn> turn) {
-        if (permission == null || permission.check() || !turn.cancel(false)) {
+    Next<T> leaveUnlessPermitted(Next.Wait<T> wait) {
+        if (permission == null || permission.check() || !wait.turn().cancel(false)) {
             return null;
         }
         permission = null;
         caller = Caller.withoutWaiting();
-        return new Next<>(null, origin.loads().join(key, caller, awaitsAnswer, null));
+        return new Next.Wait<>(loads.join(key, caller, wait.awaited() == Awaited.REDIS, null), wait.awaited());
+    }
+
+    Turn await(Next.Wait<T> wait) {
+        return wait.awaited() == Awaited.SLOT
+                ? loads.await(wait.turn(), caller)
+                : loads.awaitUnlessCyclic(key, wait.turn(), caller);
     }
 
     /** Redis may still answer reads, so a stale value remains usable. */
     private Next<T> withoutLease(RedisUnavailableException cause) {
-        if (snapshot.policy().staleIfError() == null || granted) {
+        if (snapshot.policy().staleIfError() == null || lease.isHeld()) {
             return withoutRedis(cause);
         }
-        leaseFailure = cause;
         // Redis may still grant the failed request, after an invalidation. The next load must not store under that
         // lease.
-        lease = LeasedLoad.of(snapshot, key);
-        return new Next<>(null, null);
+        lease = new Lease.Unreachable<>(LeasedLoad.of(snapshot, key), cause);
+        return new Next.Read<>();
+    }
+
+    /** Continues as the policy says for a Redis that is unavailable. */
+    Next<T> withoutRedis(RedisUnavailableException cause) {
+        if (lease.isHeld()) {
+            store().releaseLater(lease.load().owner());
+        }
+        lease = new Lease.None<>();
+        snapshot.failIfConfigured(cause);
+        Lookup<T> stale = snapshot.stale(key);
+        return stale == null ? joinLoads() : new Next.Done<>(stale);
     }
 
     /** @param redis gives the entry, or throws the failure of its read */
@@ -131,73 +153,62 @@ final class Miss<T> {
         Decoded<T> found;
         try {
             parts = redis.get();
-            found = snapshot.decodeAnyAge(lease.store(), parts);
+            found = snapshot.decodeAnyAge(store(), parts);
         } catch (RedisUnavailableException e) {
             return withoutRedis(e);
         }
+        if (!(lease instanceof Lease.Unreachable<T> unreachable)) {
+            return found == null ? joinAskers() : new Next.Done<>(hit(found));
+        }
         if (found == null) {
-            return leaseFailure == null ? joinAskers() : withoutRedis(leaseFailure);
+            return withoutRedis(unreachable.cause());
         }
-        if (leaseFailure == null || !snapshot.isStale(found.metadata()) || !stale().beginWithoutLease()) {
-            return new Next<>(hit(found), null);
+        if (!snapshot.isStale(found.metadata()) || !stale().beginWithoutLease()) {
+            return new Next.Done<>(hit(found));
         }
-        staleParts = parts;
-        lease = lease.reloading(parts);
-        return new Next<>(null, origin.loads().join(key, caller, false, null));
+        purpose = new Purpose.Reload(parts);
+        lease = new Lease.Unreachable<>(lease.load().reloading(parts), unreachable.cause());
+        return joinLoads();
     }
 
     Next<T> read() {
-        return read(() -> snapshot.read(lease.store(), ReadFrom.Primary));
+        return read(() -> snapshot.read(store(), ReadFrom.Primary));
     }
 
     /** Returns whether a load that had to wait asks for its lease again. */
     boolean renews() {
-        return lease != null && leaseFailure == null;
-    }
-
-    /** Continues as the policy says for a Redis that is unavailable. */
-    Next<T> withoutRedis(RedisUnavailableException cause) {
-        if (granted) {
-            lease.store().releaseLater(lease.owner());
-        }
-        lease = null;
-        granted = false;
-        snapshot.failIfConfigured(cause);
-        Lookup<T> stale = snapshot.stale(key);
-        return new Next<>(stale, stale == null ? origin.loads().join(key, caller, false, null) : null);
-    }
-
-    private Next<T> alone() {
-        loadsAlone = true;
-        return new Next<>(null, origin.loads().alone(caller));
-    }
-
-    private void countDelay() {
-        delayed = true;
-        origin.meters().count(Event.WAIT);
+        return lease instanceof Lease.Wanted || lease.isHeld();
     }
 
     /** Prepares a request for the lease, with what this process now knows about invalidations. */
     LeasedLoad<T> nextAttempt() {
-        lease = LeasedLoad.of(snapshot, key, lease == null ? CacheSnapshot.newOwner() : lease.owner());
+        LeasedLoad<T> attempt = LeasedLoad.of(
+                snapshot, key, lease instanceof Lease.None ? CacheSnapshot.newOwner() : lease.load().owner());
         // During a pause, the request finds the stale value again.
-        if (reloads() && !stale().isPaused()) {
-            lease = lease.reloading(staleParts);
+        if (purpose instanceof Purpose.Reload reload && !stale().isPaused()) {
+            attempt = attempt.reloading(reload.parts());
         }
-        return lease;
+        setLease(attempt, lease.isHeld());
+        return attempt;
+    }
+
+    private void setLease(LeasedLoad<T> attempt, boolean granted) {
+        lease = granted ? new Lease.Granted<>(attempt) : new Lease.Wanted<>(attempt);
     }
 
     /** Begins the wait, and asks Redis in the caller's thread unless another caller does. */
     Next<T> joinAndAsk() {
-        Next<T> next = join();
+        Next<T> next = askIfDue(readIfDue(join()));
         // The second request replaces a stale value.
-        next = askIfDue(next.reads() ? read() : next);
-        next = reloads() ? askIfDue(next) : next;
-        return next.reads() ? read() : next;
+        return readIfDue(purpose instanceof Purpose.Reload ? askIfDue(next) : next);
+    }
+
+    private Next<T> readIfDue(Next<T> next) {
+        return next instanceof Next.Read ? read() : next;
     }
 
     private Next<T> askIfDue(Next<T> next) {
-        return next.turn() != null && next.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
+        return next instanceof Next.Wait<T> wait && wait.turn().getNow(null) instanceof Turn.Ask ask ? ask(ask) : next;
     }
 
     Next<T> ask(Turn.Ask ask) {
@@ -206,7 +217,6 @@ final class Miss<T> {
 
     /** @param redis gives the reply to {@link #nextAttempt}, or throws its failure */
     Next<T> asked(Turn.Ask ask, Supplier<LeaseReply> redis) {
-        awaitsAnswer = false;
         LeaseReply reply;
         Decoded<T> found;
         try {
@@ -222,37 +232,38 @@ final class Miss<T> {
         if (found != null) {
             ask.finish(new Turn.Found(new FoundValue(reply.parts(), snapshot.codec(), found)));
             if (snapshot.isStale(found.metadata()) && !stale().isPaused()) {
-                staleParts = reply.parts();
-                return new Next<>(null, origin.loads().reload(caller));
+                purpose = new Purpose.Reload(reply.parts());
+                return new Next.Wait<>(loads.reload(caller), Awaited.LOAD);
             }
-            return new Next<>(hit(found), null);
+            return new Next.Done<>(hit(found));
         }
-        if (reloads() && reply.answer() != null && (!granted || stale().isPaused())) {
-            Decoded<T> last = snapshot.decodeAnyAge(lease.store(), staleParts);
+        if (reply.answer() == null) {
+            // The value was unreadable and is deleted by now, or a tag has invalidated it.
+            return new Next.Wait<>(CompletableFuture.completedFuture(ask), Awaited.LOAD);
+        }
+        if (purpose instanceof Purpose.Reload reload && (!lease.isHeld() || stale().isPaused())) {
+            Decoded<T> last = snapshot.decodeAnyAge(store(), reload.parts());
             if (last != null) {
-                return new Next<>(stale().serve(last), null);
+                return new Next.Done<>(stale().serve(last));
             }
         }
-        // Without an answer, the value was unreadable and is deleted by now, or a tag has invalidated it.
-        return new Next<>(
-                null, reply.answer() == null ? CompletableFuture.completedFuture(ask) : ask.reply(reply.answer()));
+        return new Next.Wait<>(ask.reply(reply.answer()), Awaited.LOAD);
     }
 
     private Decoded<T> decode(LeaseReply reply) {
-        granted = reply.granted();
-        return snapshot.decodeAnyAge(lease.store(), reply.parts());
+        setLease(lease.load(), reply.granted());
+        return snapshot.decodeAnyAge(store(), reply.parts());
     }
 
     /** Continues after a turn that needs no I/O. */
     Next<T> after(Turn turn) {
-        awaitsAnswer = false;
         if (turn instanceof Turn.Unavailable unavailable) {
             return withoutLease(unavailable.cause());
         }
         if (turn instanceof Turn.Found stored) {
             try {
-                Decoded<T> found = FoundValue.copy(stored, snapshot, lease.store());
-                return found == null ? join() : new Next<>(hit(found), null);
+                Decoded<T> found = FoundValue.copy(stored, snapshot, store());
+                return found == null ? join() : new Next.Done<>(hit(found));
             } catch (RedisUnavailableException e) {
                 return withoutRedis(e);
             }
@@ -260,15 +271,15 @@ final class Miss<T> {
         if (turn instanceof Turn.Failed failed && !failed.concerns(Set.of(key))) {
             return alone();
         }
-        Lookup<T> outcome = origin.outcome(snapshot, key, turn);
-        return outcome == null ? alone() : new Next<>(outcome, null);
+        Lookup<T> outcome = entry.origin().outcome(snapshot, key, turn);
+        return outcome == null ? alone() : new Next.Done<>(outcome);
     }
 
     private Lookup<T> hit(Decoded<T> found) {
         if (snapshot.isStale(found.metadata())) {
             return stale().serve(found);
         }
-        snapshot.keepNear(key, lease.store(), lease.mark(), found);
+        snapshot.keepNear(key, store(), lease.load().mark(), found);
         // A claim also finds absences that were cached long before.
         return delayed || found.value() != null ? snapshot.averted(found) : snapshot.hit(found);
     }
@@ -276,7 +287,7 @@ final class Miss<T> {
     /**
      * Takes the reply to a last request before a load that had to wait: the lease may have expired meanwhile.
      *
-     * @return the value if it has been stored by now, which ends the load; otherwise null
+     * @return the value if it has been stored by now, so that the load does not begin; otherwise null
      */
     Lookup<T> renewed(Load load, Supplier<LeaseReply> redis) {
         try {
@@ -286,12 +297,12 @@ final class Miss<T> {
             }
             if (snapshot.isStale(found.metadata())) {
                 load.decline();
-                return hit(found);
+            } else {
+                load.share(same -> SharedValue.of(snapshot, key, found.value(), true));
             }
-            share(load, found.value(), true);
             return hit(found);
         } catch (RedisUnavailableException e) {
-            lease.notStored(e);
+            lease.load().notStored(e);
             return null;
         } catch (Throwable e) {
             load.abandon();
@@ -299,60 +310,35 @@ final class Miss<T> {
         }
     }
 
-    Turn await(CompletableFuture<Turn> turn) {
-        return loadsAlone ? origin.loads().await(turn, caller) : origin.loads().awaitUnlessCyclic(key, turn, caller);
+    /** Begins the load, which takes over the lease. A framework without the lease stores under a shared one. */
+    KeyFill<T> begin(Load load, KeyFill.Runner runner) {
+        Lease<T> own = lease;
+        lease = new Lease.None<>();
+        try {
+            if (runner == KeyFill.Runner.FRAMEWORK && own instanceof Lease.Wanted && purpose instanceof Purpose.Missing) {
+                own = SharedLoad.join(snapshot, key);
+            }
+            return new KeyFill<>(entry, load, own, purpose, runner);
+        } catch (Throwable e) {
+            load.abandon();
+            throw e;
+        }
     }
 
-    boolean reloads() {
-        return staleParts != null;
-    }
-
-    /** Returns whether the result goes to Redis. A reload that has lost its lease may still have to remove the stale value. */
-    boolean writes() {
-        return granted || (reloads() && lease != null);
-    }
-
-    StaleValue<T> stale() {
-        return new StaleValue<>(snapshot, key);
+    /** Returns the end of a lease that no load has taken over. */
+    LeaseEnd leave() {
+        return lease.isHeld() ? new LeaseEnd.Release(lease.load()) : LeaseEnd.NOTHING;
     }
 
     boolean servesStaleAfter(Throwable failure) {
-        return reloads() && stale().replaces(failure);
+        return purpose instanceof Purpose.Reload && stale().replaces(failure);
     }
 
-    /** Reports the loader's exception before its slot is freed. Returns whether it is an answer that removes the value. */
-    boolean failed(Throwable failure) {
-        if (!reloads()) {
-            return false;
-        }
-        stale().failed(failure);
-        return lease != null && stale().isAnswer(failure);
+    StaleValue<T> stale() {
+        return entry.stale();
     }
 
-    Lookup<T> loaded(T value) {
-        return new Lookup<>(value, granted ? Lookup.Source.LOADED : Lookup.Source.BYPASS);
-    }
-
-    void share(Load load, T value, boolean cached) {
-        if (reloads() && leaseFailure != null) {
-            stale().loadedWithoutLease();
-        }
-        load.share(same -> SharedValue.of(snapshot, key, value, cached));
-    }
-
-    Origin origin() {
-        return origin;
-    }
-
-    String key() {
-        return key;
-    }
-
-    LeasedLoad<T> lease() {
-        return lease;
-    }
-
-    boolean granted() {
-        return granted;
+    CacheStore store() {
+        return lease.load().store();
     }
 }

@@ -7,7 +7,6 @@ import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.cache.CacheMeters.Event;
-import io.redtier.runtime.cache.format.EntryMetadata;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.format.ValueCodec;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
@@ -16,7 +15,6 @@ import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.LeaseAnswer;
-import io.redtier.runtime.load.Load;
 import io.redtier.runtime.policy.InstanceReports;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.proxy.CacheLease;
@@ -24,11 +22,9 @@ import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
 import io.redtier.runtime.redis.LoopCalls;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /** Offers a cache in single steps, by the policy document in force at each call. */
@@ -39,6 +35,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     private final PendingSet pending;
     private final InstanceReports reports;
     private final SnapshotSource<T> snapshots;
+    private final Refresher refresher;
 
     /**
      * @param name     the cache's name in the document
@@ -64,6 +61,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
         ValueCodec<T> codec = new ValueCodec<T>(json, type).unpacking(workers.unpackLimit());
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
+        this.refresher = workers.newRefresher();
     }
 
     private PolicySteps(PolicySteps<T> steps, UnpackLimit limit) {
@@ -72,6 +70,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         this.reports = steps.reports;
         this.tap = steps.tap;
         this.meters = steps.meters;
+        this.refresher = steps.refresher;
         this.snapshots = steps.snapshots.unpacking(limit);
     }
 
@@ -188,7 +187,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                 return null;
             }
             snapshot.keepNear(key, store, mark, found);
-            return new Cached<>(CacheSnapshot.lookup(found), isDue(snapshot, found.metadata()));
+            return new Cached<>(CacheSnapshot.lookup(found), Refresher.due(snapshot, found.metadata()) != null);
         } catch (RedisUnavailableException e) {
             NearCache.Entry<T> stale = snapshot.staleEntry(key);
             if (stale == null) {
@@ -201,16 +200,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     static <T> Found<T> found(CacheSnapshot<T> snapshot, Decoded<T> found) {
         return found == null || found.value() == null
                 ? null
-                : new Found<>(found.value(), Lookup.Source.HIT, isDue(snapshot, found.metadata()));
-    }
-
-    private static boolean isDue(CacheSnapshot<?> snapshot, EntryMetadata metadata) {
-        if (metadata.expiresAt() == 0 || !EarlyRefresh.isActive(snapshot.policy())) {
-            return false;
-        }
-        double random = 1 - ThreadLocalRandom.current().nextDouble();
-        return metadata.expiresAt() - snapshot.clock().millis()
-                <= EarlyRefresh.leftMillis(snapshot.policy(), metadata.loadMillis(), random);
+                : new Found<>(found.value(), Lookup.Source.HIT, Refresher.due(snapshot, found.metadata()) != null);
     }
 
     @Override
@@ -276,7 +266,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             reply = load.tryAcquire();
             found = snapshot.decode(load.store(), reply.parts());
         }
-        CacheLease<T> lease = reply.granted() ? new HeldLease<>(load, false, System.nanoTime(), true) : null;
+        CacheLease<T> lease = reply.granted() ? new ClaimedLease<>(KeyFill.withoutSlot(snapshot, key, new Lease.Granted<>(load))) : null;
         return new Asked<>(new Claim<>(found(snapshot, found), lease), reply.answer());
     }
 
@@ -292,35 +282,18 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             return null;
         }
         LeasedLoad<T> wanted = LeasedLoad.shared(snapshot, key);
-        String owner = new String(wanted.store().joinLease(wanted.owner(), snapshot.lease()), StandardCharsets.UTF_8);
-        return owner.isEmpty() ? null : new HeldLease<>(wanted.ownedBy(owner), false, System.nanoTime(), false);
+        Lease<T> lease = wanted.joined(wanted.store().joinLease(wanted.owner(), snapshot.lease()));
+        // Not even the first load releases the lease, because the others may still store under it.
+        return lease.isHeld() ? new ClaimedLease<>(KeyFill.withoutSlot(snapshot, key, new Lease.Joined<>(lease.load()))) : null;
     }
 
     @Override
-    public CacheLease<T> claimAnew(String key, boolean background) {
+    public CacheLease<T> claimRefresh(String key) {
         KeyLength.check("cache", name, key);
         CacheSnapshot<T> snapshot = snapshots.readable();
-        if (snapshot == null) {
-            return null;
-        }
-        LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
-        if (!background) {
-            return takeAnew(lease) ? new HeldLease<>(lease, false, System.nanoTime(), true) : null;
-        }
-        Load load = snapshot.isAtReserve(lease.store()) ? null : Refresher.tryStart(snapshot, key);
-        boolean granted = false;
-        try {
-            granted = load != null && takeAnew(lease);
-            return granted ? ClaimedLease.of(Miss.refreshing(lease), load, true) : null;
-        } finally {
-            if (load != null && !granted) {
-                load.abandon();
-            }
-        }
-    }
-
-    private static boolean takeAnew(LeasedLoad<?> lease) {
-        return lease.store().takeLeaseToRefresh(lease.owner(), lease.snapshot().lease(), Long.MAX_VALUE);
+        KeyFill<T> fill =
+                snapshot == null ? null : refresher.tryBegin(snapshot, key, Refresher.Due.NOW, KeyFill.Runner.CLAIMANT);
+        return fill == null ? null : new ClaimedLease<>(fill);
     }
 
     /** Returns where a caller of {@link #claim} waits for its turn to load. */
@@ -330,11 +303,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     /** Releases a lease under which nothing was loaded, so that it does not count as a load. */
     public static void releaseUnused(CacheLease<?> lease) {
-        if (lease instanceof HeldLease<?> held) {
-            held.releaseUnused();
-        } else {
-            lease.release();
-        }
+        ((ClaimedLease<?>) lease).releaseUnused();
     }
 
     /** Returns the stale value that the policy allows instead of a rejected load, or null. */

@@ -1,6 +1,8 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.CacheLoader;
+import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.format.EntryMetadata;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
@@ -9,7 +11,10 @@ import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.mask.Masks;
+import io.redtier.runtime.redis.ScriptBatch;
+import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +35,16 @@ final class Refresher {
 
     private final Executor executor;
     private final AppContext app;
-    private final Set<String> running = ConcurrentHashMap.newKeySet();
+
+    /** The keys that have a task in the executor. */
+    private final Set<String> submitted = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean warned = new AtomicBoolean();
+
+    /** A value is to be refreshed if Redis keeps it for at most this time. */
+    record Due(long leftMillis) {
+        static final Due NOW = new Due(Long.MAX_VALUE);
+    }
 
     /**
      * @param executor where loaders run; may reject
@@ -39,6 +53,16 @@ final class Refresher {
     Refresher(Executor executor, AppContext app) {
         this.app = app;
         this.executor = executor;
+    }
+
+    /** Returns null unless a value that was just read is due. */
+    static Due due(CacheSnapshot<?> snapshot, EntryMetadata metadata) {
+        if (metadata.expiresAt() == 0 || !EarlyRefresh.isActive(snapshot.policy())) {
+            return null;
+        }
+        double random = 1 - ThreadLocalRandom.current().nextDouble();
+        long left = EarlyRefresh.leftMillis(snapshot.policy(), metadata.loadMillis(), random);
+        return metadata.expiresAt() - snapshot.clock().millis() <= left ? new Due(left) : null;
     }
 
     /** Refreshes a value that was just served, if it is due. */
@@ -51,83 +75,128 @@ final class Refresher {
     /** As above, for a value of which one field was served. */
     <T> void refreshIfDue(
             CacheSnapshot<T> snapshot, String key, EntryMetadata metadata, CacheLoader<? extends T> loader) {
-        long left = begin(snapshot, key, metadata);
-        if (left < 0) {
+        Due due = due(snapshot, metadata);
+        if (due == null || snapshot.isAtReserve(snapshot.store(key)) || !submitted.add(key)) {
             return;
         }
         // Captured only after the executor has accepted the task, which then applies it.
         CompletableFuture<CapturedContext> context =
                 app.propagates() ? new CompletableFuture<>() : CompletableFuture.completedFuture(CapturedContext.NONE);
         try {
-            executor.execute(() -> {
-                try {
-                    context.join().run(() -> refresh(snapshot, key, left, loader));
-                } catch (RuntimeException e) {
-                    failed(snapshot, e);
-                } finally {
-                    end(key);
-                }
-            });
+            executor.execute(() -> refresh(snapshot, key, due, loader, context.join()));
             context.complete(app.captureForRefresh());
         } catch (RejectedExecutionException e) {
-            end(key);
+            submitted.remove(key);
             snapshot.meters().count(Event.REFRESH_REJECTED);
         }
     }
 
-    /**
-     * Begins a refresh if one is due and none of this key is under way; {@link #end} must follow.
-     *
-     * @return with at most so many ms left the value is to be refreshed; below 0: not now
-     */
-    long begin(CacheSnapshot<?> snapshot, String key, EntryMetadata metadata) {
-        if (metadata.expiresAt() == 0 || !EarlyRefresh.isActive(snapshot.policy())) {
-            return -1;
+    private <T> void refresh(
+            CacheSnapshot<T> snapshot, String key, Due due, CacheLoader<? extends T> loader, CapturedContext context) {
+        AtomicBoolean begun = new AtomicBoolean();
+        try {
+            context.run(() -> {
+                KeyFill<T> fill = tryBegin(snapshot, key, due, KeyFill.Runner.LIBRARY);
+                if (fill != null) {
+                    begun.set(true);
+                    BlockingLoads.run(fill, loader);
+                }
+            });
+        } catch (RuntimeException e) {
+            // A fill reports its own failure.
+            if (!begun.get()) {
+                failed(snapshot, e);
+            }
+        } finally {
+            submitted.remove(key);
         }
-        double random = 1 - ThreadLocalRandom.current().nextDouble();
-        long left = EarlyRefresh.leftMillis(snapshot.policy(), metadata.loadMillis(), random);
-        return metadata.expiresAt() - snapshot.clock().millis() > left
-                        || snapshot.isAtReserve(snapshot.store(key))
-                        || !running.add(key)
-                ? -1
-                : left;
     }
 
-    void end(String key) {
-        running.remove(key);
-    }
-
-    private <T> void refresh(CacheSnapshot<T> snapshot, String key, long left, CacheLoader<? extends T> loader) {
+    /** Begins a refresh in the calling thread. Returns null if it gets no slot or no lease. */
+    <T> KeyFill<T> tryBegin(CacheSnapshot<T> snapshot, String key, Due due, KeyFill.Runner runner) {
         Load load = tryStart(snapshot, key);
         if (load == null) {
-            return;
+            return null;
         }
+        KeyFill<T> fill = null;
         try {
             LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
-            if (lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
-                BlockingLoads.lead(Miss.refreshing(lease), load, loader);
-                snapshot.meters().count(Event.REFRESH);
+            if (lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), due.leftMillis())) {
+                fill = begin(lease, load, runner);
             }
-            warned.set(false);
+        } catch (RedisUnavailableException e) {
+            failed(snapshot, e);
         } finally {
-            load.abandon();
+            if (fill == null) {
+                load.abandon();
+            }
         }
+        return fill;
     }
 
-    /** Returns the load of a refresh; null if it gives way to callers. */
-    static Load tryStart(CacheSnapshot<?> snapshot, String key) {
+    /** As {@link #tryBegin}, without blocking. The future completes when {@code run} has finished the fill, if there is one. */
+    <T> CompletableFuture<?> refresh(
+            CacheSnapshot<T> snapshot,
+            String key,
+            Due due,
+            AsyncOperations operations,
+            Function<KeyFill<T>, CompletableFuture<?>> run) {
+        Load load = tryStart(snapshot, key);
+        if (load == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        LeasedLoad<T> lease = LeasedLoad.of(snapshot, key);
+        ScriptBatch.Call request = lease.store().refreshCall(lease.owner(), snapshot.lease(), due.leftMillis());
+        return operations
+                .run(() -> lease.store()
+                        .eval(operations.calls(), CacheStore.REFRESH, request)
+                        .thenCompose(granted -> ScriptValues.isOne(granted)
+                                ? run.apply(begin(lease, load, KeyFill.Runner.LIBRARY))
+                                        .<Void>handle((loaded, reported) -> null)
+                                : CompletableFuture.<Void>completedFuture(null)))
+                .whenComplete((done, failure) -> {
+                    load.abandon();
+                    if (failure != null) {
+                        failed(snapshot, failure);
+                    }
+                });
+    }
+
+    /** Returns null if the key is being loaded, callers need the slots, or Redis has no room for the new value. */
+    private static Load tryStart(CacheSnapshot<?> snapshot, String key) {
         CacheLoads loads = snapshot.origin().loads();
-        if (loads.isRunning(key)) {
+        if (loads.isRunning(key) || snapshot.isAtReserve(snapshot.store(key))) {
             return null;
         }
         Load load = loads.tryRefresh(key);
-        if (load == null) {
+        if (load == null && !loads.isRunning(key)) {
             snapshot.meters().count(Event.REFRESH_REJECTED);
         }
         return load;
     }
 
-    void failed(CacheSnapshot<?> snapshot, Throwable cause) {
+    private <T> KeyFill<T> begin(LeasedLoad<T> lease, Load load, KeyFill.Runner runner) {
+        return new KeyFill<>(
+                KeyFill.Entry.of(lease.snapshot(), lease.key()),
+                load,
+                new Lease.Granted<>(lease.refreshing()),
+                new KeyFill.Purpose.Refresh(this),
+                runner);
+    }
+
+    /** Counts a refresh. Only the first failure since the last new value is logged. */
+    void ended(CacheSnapshot<?> snapshot, Outcome<?> outcome) {
+        if (outcome instanceof Outcome.Failed<?> failed) {
+            failed(snapshot, failed.cause());
+            return;
+        }
+        if (outcome instanceof Outcome.Value) {
+            warned.set(false);
+        }
+        snapshot.meters().count(Event.REFRESH);
+    }
+
+    private void failed(CacheSnapshot<?> snapshot, Throwable cause) {
         snapshot.meters().count(Event.REFRESH_FAILED);
         if (warned.compareAndSet(false, true)) {
             LOG.warn(

@@ -2,8 +2,8 @@ package io.redtier.runtime.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.format.LabeledEntry;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.redis.AsyncCalls;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,28 +15,17 @@ public final class SharedLoad {
     /** Only version 0.2.0 waits for a shared lease, so it can outlast slow methods whatever the policy's lease is. */
     static final Duration MIN_LEASE = Duration.ofMinutes(5);
 
-    private static final SharedLoad NOT_STORED = new SharedLoad(null, false);
+    private static final SharedLoad NOT_STORED = new SharedLoad(null);
 
-    private final LeasedLoad<LabeledEntry> load;
-    private final boolean ownsLease;
-    private final long startedAt = System.nanoTime();
+    /** Null if the cache is not active. */
+    private final KeyFill<LabeledEntry> fill;
 
-    private SharedLoad(LeasedLoad<LabeledEntry> load, boolean ownsLease) {
-        this.load = load;
-        this.ownsLease = ownsLease;
+    private SharedLoad(KeyFill<LabeledEntry> fill) {
+        this.fill = fill;
     }
 
     static SharedLoad begin(CacheSnapshot<LabeledEntry> snapshot, String key) {
-        if (snapshot == null) {
-            return NOT_STORED;
-        }
-        LeasedLoad<LabeledEntry> wanted = LeasedLoad.shared(snapshot, key);
-        try {
-            return joined(wanted, wanted.store().joinLease(wanted.owner(), lease(snapshot)));
-        } catch (RedisUnavailableException e) {
-            snapshot.failIfConfigured(e);
-            return joined(wanted, null);
-        }
+        return snapshot == null ? NOT_STORED : new SharedLoad(KeyFill.withoutSlot(snapshot, key, join(snapshot, key)));
     }
 
     static CompletableFuture<SharedLoad> begin(CacheSnapshot<LabeledEntry> snapshot, String key, AsyncCalls calls) {
@@ -46,55 +35,39 @@ public final class SharedLoad {
         LeasedLoad<LabeledEntry> wanted = LeasedLoad.shared(snapshot, key);
         return wanted.store()
                 .eval(calls, CacheStore.JOIN, wanted.store().joinCall(wanted.owner(), lease(snapshot)))
-                .handle((owner, failure) -> joined(wanted, (byte[]) owner));
+                .handle((owner, failure) ->
+                        new SharedLoad(KeyFill.withoutSlot(snapshot, key, wanted.joined((byte[]) owner))));
+    }
+
+    /** Takes a lease that excludes no other load, or joins that of another load. */
+    static <T> Lease<T> join(CacheSnapshot<T> snapshot, String key) {
+        LeasedLoad<T> wanted = LeasedLoad.shared(snapshot, key);
+        try {
+            return wanted.joined(wanted.store().joinLease(wanted.owner(), lease(snapshot)));
+        } catch (RedisUnavailableException e) {
+            snapshot.failIfConfigured(e);
+            return new Lease.None<>();
+        }
     }
 
     private static Duration lease(CacheSnapshot<?> snapshot) {
         return snapshot.lease().compareTo(MIN_LEASE) > 0 ? snapshot.lease() : MIN_LEASE;
     }
 
-    private static SharedLoad joined(LeasedLoad<LabeledEntry> wanted, byte[] reply) {
-        if (reply == null || reply.length == 0) {
-            wanted.snapshot().meters().count(CacheMeters.Event.BYPASS);
-            return NOT_STORED;
-        }
-        String owner = new String(reply, StandardCharsets.UTF_8);
-        return new SharedLoad(wanted.ownedBy(owner), owner.equals(wanted.owner()));
-    }
-
     /** Returns whether {@link #store} can have any effect. */
     public boolean mayStore() {
-        return load != null;
+        return fill != null && fill.writes();
     }
 
     /** Stores the entry, unless the key was invalidated meanwhile. Null stores nothing. Returns whether it was stored. */
     public boolean store(LabeledEntry entry) {
-        return load != null
-                && load.store(entry, countLoad(), load.snapshot().policy().ttl());
+        return fill != null && fill.finish(new Outcome.Value<>(entry));
     }
 
-    /** Ends a load that has nothing to store. */
+    /** Ends a load that has nothing to store. Its result may have been an answer or uncacheable, which outdates a stale value. */
     public void abandon() {
-        if (load != null && load.snapshot().policy().staleIfError() != null) {
-            countLoad();
-            // The result may have been an answer or uncacheable.
-            load.remove();
-        } else {
-            release();
+        if (fill != null) {
+            fill.finish(new Outcome.Unshared<>(fill.entry().snapshot().policy().staleIfError() != null));
         }
-    }
-
-    /** Ends a load without changing the stored value. */
-    void release() {
-        if (load != null) {
-            countLoad();
-            if (ownsLease) {
-                load.release();
-            }
-        }
-    }
-
-    private int countLoad() {
-        return load.snapshot().meters().loaded(System.nanoTime() - startedAt);
     }
 }

@@ -7,7 +7,7 @@ import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry.StampedeProtection;
 import io.redtier.runtime.load.Caller;
-import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -55,28 +55,11 @@ public final class SplitCall {
 
     /** Starts the early refresh of a hit; null if none is due, or another caller runs it. */
     public SplitLoad tryRefresh() {
-        long left = stored == null || stored.value().isAbsence() || holdsOnlyCopy()
-                ? -1
-                : refresher.begin(snapshot, key, stored.metadata());
-        if (left < 0) {
-            return null;
-        }
-        Load load = Refresher.tryStart(snapshot, key);
-        SplitLoad refresh = null;
-        try {
-            LeasedLoad<LabeledEntry> lease = LeasedLoad.of(snapshot, key);
-            if (load != null && lease.store().takeLeaseToRefresh(lease.owner(), snapshot.lease(), left)) {
-                refresh = new SplitLoad(snapshot, Miss.refreshing(lease), load, refresher);
-            }
-        } catch (RedisUnavailableException e) {
-            refresher.failed(snapshot, e);
-        } finally {
-            if (load != null && refresh == null) {
-                load.abandon();
-            }
-            refresher.end(key);
-        }
-        return refresh;
+        Refresher.Due due = stored == null || stored.value().isAbsence() || holdsOnlyCopy()
+                ? null
+                : Refresher.due(snapshot, stored.metadata());
+        KeyFill<LabeledEntry> fill = due == null ? null : refresher.tryBegin(snapshot, key, due, KeyFill.Runner.FRAMEWORK);
+        return fill == null ? null : new SplitLoad(fill);
     }
 
     /** Returns whether the method may be unable to load a stored value again. */
@@ -104,10 +87,11 @@ public final class SplitCall {
         }
         Miss<LabeledEntry> miss = Miss.of(snapshot, key, caller, new WaitPermission(mayWait));
         return BlockingLoads.await(miss, begin(miss), onEntry, load -> {
+            KeyFill<LabeledEntry> fill = miss.begin(load, KeyFill.Runner.FRAMEWORK);
             try {
-                return onLoad.apply(new SplitLoad(snapshot, miss, load, null));
+                return onLoad.apply(new SplitLoad(fill));
             } catch (Throwable e) {
-                load.abandon();
+                fill.finish(new Outcome.Abandoned<>());
                 throw e;
             }
         });
@@ -119,7 +103,7 @@ public final class SplitCall {
         }
         // Another instance can pass on only a result that it stores.
         boolean storesNothing = stored == null
-                && miss.origin()
+                && snapshot.origin()
                         .loads()
                         .unstored()
                         .contains(key, snapshot.clock().millis());

@@ -1,9 +1,9 @@
 package io.redtier.runtime.cache;
 
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.load.Load;
+import io.redtier.runtime.load.Outcome;
 
 /**
  * The load of a {@link SplitCall}, which its caller ends with {@link #store}, {@link #abandon} or {@link #fail}. The waiting callers get
@@ -13,35 +13,20 @@ public final class SplitLoad {
     /** How long the callers of a key that has stored nothing do not wait for other instances. */
     private static final long UNSTORED_MILLIS = 30_000;
 
+    private final KeyFill<LabeledEntry> fill;
     private final CacheSnapshot<LabeledEntry> snapshot;
-    private final Miss<LabeledEntry> miss;
-    private final Load load;
-    private final Refresher refresher;
-    private final long startedAt = System.nanoTime();
+    private final String key;
 
-    /** Stores the result of a caller that was not granted the lease; otherwise null. */
-    private final SharedLoad joined;
-
-    /** Null unless the caller was granted the lease. */
-    private final LeaseRenewal renewal;
-
-    /** @param refresher null unless the load is an early refresh */
-    SplitLoad(CacheSnapshot<LabeledEntry> snapshot, Miss<LabeledEntry> miss, Load load, Refresher refresher) {
-        this.snapshot = snapshot;
-        this.miss = miss;
-        this.load = load;
-        this.refresher = refresher;
-        this.joined = !miss.writes() && miss.renews() ? SharedLoad.begin(snapshot, miss.key()) : null;
-        this.renewal = miss.granted() ? LeaseRenewal.start(miss.lease()) : null;
-        load.runsFor(miss.key(), refresher != null || miss.reloads());
-        if (joined == null && !miss.granted()) {
-            snapshot.meters().count(Event.BYPASS);
-        }
+    SplitLoad(KeyFill<LabeledEntry> fill) {
+        this.fill = fill;
+        this.snapshot = fill.entry().snapshot();
+        this.key = fill.entry().key();
+        fill.load().runsFor(key, replaces());
     }
 
     /** Returns the load in which the method is to run. */
     public Load load() {
-        return load;
+        return fill.load();
     }
 
     /**
@@ -50,94 +35,44 @@ public final class SplitLoad {
      * @param entry null if the result is only for this caller, which also removes the value that it was to replace
      */
     public void store(LabeledEntry entry) {
-        stopRenewal();
-        load.freeSlot();
-        try {
-            boolean stored = write(entry);
-            if (stored) {
-                miss.origin().loads().unstored().end(miss.key());
-            } else if (miss.granted() || entry == null || entry.isAbsence()) {
-                // Any other result may have lost only against the result of another caller.
-                rememberUnstored();
-            }
-            miss.share(load, entry, stored);
-        } catch (Throwable e) {
-            fail(e);
-            throw e;
+        // The holder of the lease may still have a result to store.
+        boolean keeps = entry == null && !fill.isExclusive() && !replaces();
+        if (fill.finish(keeps ? new Outcome.Unshared<>(false) : new Outcome.Value<>(entry))) {
+            snapshot.origin().loads().unstored().end(key);
+        } else if (fill.isExclusive() || entry == null || entry.isAbsence()) {
+            // Any other result may have lost only against the result of another caller.
+            rememberUnstored();
         }
-        if (refresher != null) {
-            snapshot.meters().count(Event.REFRESH);
-        }
-    }
-
-    private boolean write(LabeledEntry entry) {
-        if (joined == null) {
-            return miss.writes()
-                    && miss.lease().store(entry, countLoad(), snapshot.policy().ttl());
-        }
-        if (entry == null) {
-            // The holder of the lease may still have a result to store.
-            joined.release();
-            return false;
-        }
-        return joined.store(entry);
     }
 
     /** Ends the load without a result to store. Removes a stale value, unless it may be the only copy. */
     public void abandon() {
-        if (joined != null || (refresher == null && !snapshot.policy().holdsOnlyCopy())) {
+        if (fill.refreshes() || snapshot.policy().holdsOnlyCopy()) {
+            rememberUnstored();
+            fill.finish(new Outcome.Unshared<>(false));
+        } else {
             store(null);
-            return;
-        }
-        stopRenewal();
-        rememberUnstored();
-        load.freeSlot();
-        try {
-            if (miss.granted()) {
-                countLoad();
-                miss.lease().release();
-            }
-        } finally {
-            miss.share(load, null, false);
         }
     }
 
     /** Ends the load after the method has failed. */
     public void fail(Throwable failure) {
-        stopRenewal();
         rememberUnstored();
-        try {
-            BlockingLoads.releaseAfter(failure, miss, load);
-            if (joined != null) {
-                joined.release();
-            } else if (refresher != null) {
-                refresher.failed(snapshot, failure);
-            } else if (miss.granted() && !miss.servesStaleAfter(failure)) {
-                countLoad();
-            }
-        } finally {
-            load.share(key -> null);
-        }
+        fill.finish(new Outcome.Failed<>(failure));
     }
 
     /** Returns the entry that {@code staleIfError} serves instead of a failure, or null. */
     public Lookup<LabeledEntry> staleAfter(Throwable failure) {
-        return miss.servesStaleAfter(failure) ? miss.stale().read() : null;
+        return fill.servesStaleAfter(failure) ? fill.entry().stale().read() : null;
+    }
+
+    private boolean replaces() {
+        return fill.refreshes() || fill.reloads();
     }
 
     private void rememberUnstored() {
-        if (refresher == null && !miss.reloads()) {
-            miss.origin().loads().unstored().begin(miss.key(), snapshot.clock().millis(), UNSTORED_MILLIS);
+        if (!replaces()) {
+            snapshot.origin().loads().unstored().begin(key, snapshot.clock().millis(), UNSTORED_MILLIS);
         }
-    }
-
-    private void stopRenewal() {
-        if (renewal != null) {
-            renewal.stop();
-        }
-    }
-
-    private int countLoad() {
-        return snapshot.meters().loaded(System.nanoTime() - startedAt);
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *   <li>One caller at a time asks Redis, on behalf of all.
  *   <li>One load runs at a time. It starts when a caller gets the lease, has waited for {@code maxWait}, expects nothing of
  *       Redis, or has seen a load end that stored nothing. Callers do not wait again for a lease that has outlasted
- *       {@code maxWait} and such a load.
+ *       {@code maxWait} and such a load. A caller that expects nothing of Redis does not wait for the requests of others.
  *   <li>A caller gets the outcome only of a load that started after its call began. After two such loads without a value, it
  *       gets their failure or loads alone.
  *   <li>A {@link Caller#bounded} loads alone after the first failure. {@link BoundedWaits} ends its wait.
@@ -141,7 +141,8 @@ final class MissState {
     /** Returns the waiter that gets the requested slot, or null. Only the result of the lease's holder can be stored. */
     Waiter slotGranted() {
         needsSlot = false;
-        return Stream.concat(Stream.ofNullable(holder), waiters.stream())
+        return Stream.of(Stream.ofNullable(holder), withoutRedis.stream(), waiters.stream())
+                .flatMap(candidates -> candidates)
                 .filter(waiter -> !waiter.bulk())
                 .findFirst()
                 .orElse(null);
@@ -164,7 +165,8 @@ final class MissState {
     void started(Object load, Waiter leader, long now) {
         boolean leased = leader != null && (leader.equals(holder) || (leader.equals(reserver) && reserverLeased));
         boolean timedOut = leader != null && now - leader.deadline() >= 0;
-        running = new RunningLoad(load, now, leased, timedOut ? polls.otherLoader() : null);
+        running = new RunningLoad(
+                load, now, leased, leader != null && !leader.polls(), timedOut ? polls.otherLoader() : null);
         reserver = null;
         if (leader != null) {
             remove(leader);
@@ -178,6 +180,11 @@ final class MissState {
      */
     void ended(Object load, long startedAt, Turn outcome) {
         boolean latest = running != null && running.load.equals(load);
+        // Redis may have a stale value for a caller that still awaits its answer, which is better than a failure.
+        boolean skipsUnanswered = latest && running.withoutRedis && !(outcome instanceof Turn.Shared);
+        answer(waiter -> skipsUnanswered && waiter.polls() && !polls.hasAnswered(waiter)
+                ? null
+                : waiter.caller().turnAfter(startedAt, outcome, latest));
         bounded.ended(load);
         polls.loadEnded(latest && running.leased && outcome instanceof Turn.Shared shared && !shared.cached());
         if (latest) {
@@ -187,7 +194,6 @@ final class MissState {
             running.ended(outcome);
             running = null;
         }
-        answer(waiter -> waiter.caller().turnAfter(startedAt, outcome, latest));
     }
 
     /** Reports that a load has not reached the origin, so that no caller has waited for it in vain. */
@@ -253,15 +259,12 @@ final class MissState {
             // The bulk read may be waiting for the slot of this very loader.
             return nested.stream().findFirst().orElse(null);
         }
-        if (holder != null || polls.asker() != null) {
+        if (holder != null) {
             return holder;
         }
-        if (!polling.isEmpty()) {
+        if (polls.asker() == null && !polling.isEmpty()) {
             Waiter first = polling.first();
-            if (!polls.hasAnswered(first)) {
-                return null;
-            }
-            if (polls.isFutile() || now - first.deadline() >= 0) {
+            if (polls.hasAnswered(first) && (polls.isFutile() || now - first.deadline() >= 0)) {
                 return first;
             }
         }

@@ -11,6 +11,9 @@ final class RunningLoad {
     /** Whether its caller has been granted the lease. */
     final boolean leased;
 
+    /** Whether its caller expected nothing of Redis. */
+    final boolean withoutRedis;
+
     /** The loader that held the lease at the end of that caller's {@code maxWait}, or null. */
     final String awaited;
 
@@ -18,10 +21,11 @@ final class RunningLoad {
     private boolean ended;
     private Turn outcome;
 
-    RunningLoad(Object load, long startedAt, boolean leased, String awaited) {
+    RunningLoad(Object load, long startedAt, boolean leased, boolean withoutRedis, String awaited) {
         this.load = load;
         this.startedAt = startedAt;
         this.leased = leased;
+        this.withoutRedis = withoutRedis;
         this.awaited = awaited;
     }
 

@@ -126,13 +126,8 @@ public interface CacheSteps<T> {
      */
     Claim<T> claim(String key);
 
-    /**
-     * The lease to reload a value that was found, or null if another caller has it.
-     *
-     * @param background whether nobody waits for it, so that it counts as no miss
-     * @throws RedisUnavailableException if Redis is
-     */
-    CacheLease<T> claimAnew(String key, boolean background);
+    /** Returns the lease to refresh a value in the background; null if another caller has it, or Redis is unavailable. */
+    CacheLease<T> claimRefresh(String key);
 
     /**
      * Stores a value for exactly this time, whatever the policy's ttl, and ends any load of its key. For what must

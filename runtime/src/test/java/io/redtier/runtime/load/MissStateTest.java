@@ -182,6 +182,32 @@ class MissStateTest extends MissStateFixture {
         assertThat(turns).isEmpty();
     }
 
+    @Test
+    void aCallerWithoutRedisLoadsWhileLaterCallersStillAskForTheLease() {
+        List<Waiter> asking = join(3, true);
+        List<Waiter> withoutRedis = join(2, false);
+        Waiter late = join(1, true).get(0);
+        assertThat(leaders).containsExactly(withoutRedis.get(0));
+
+        endLoad(new Turn.Shared("value", false));
+
+        assertThat(turns).containsOnlyKeys(asking).doesNotContainKey(late);
+        assertThat(leaders).containsExactlyElementsOf(withoutRedis);
+    }
+
+    @Test
+    void aCallerThatAwaitsItsAnswerFromRedisDoesNotGetTheFailureOfLoadsWithoutRedis() {
+        Waiter asking = join(1, true).get(0);
+        join(2, false);
+
+        endLoad(new Turn.Failed(new IllegalStateException("first")));
+        endLoad(new Turn.Failed(new IllegalStateException("second")));
+        reply(GRANTED);
+
+        assertThat(turns).isEmpty();
+        assertThat(leaders).hasSize(3).endsWith(asking);
+    }
+
     /** Returns three waiters that have left, although they may share the running load. */
     private List<Waiter> loseRedisDuringALoad() {
         List<Waiter> waiters = join(4, true);

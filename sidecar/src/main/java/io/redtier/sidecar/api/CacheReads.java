@@ -259,7 +259,7 @@ final class CacheReads {
             call.then(budget.reserveAll(call, found.value().bytes()).granted(), granted -> hit(reading, found, true));
         } else if (found.refreshDue() && reading.refresh()) {
             call.then(
-                    call.blocking(() -> reading.steps().claimAnew(reading.key(), true))
+                    call.blocking(() -> reading.steps().claimRefresh(reading.key()))
                             .otherwiseEmpty(),
                     lease -> answers.send(
                             call, found, lease == null ? null : leases.offer(call, reading.policy(), lease)));

@@ -1,8 +1,7 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.load.Load;
-import io.redtier.runtime.load.Turn;
+import io.redtier.runtime.load.Outcome;
 import io.redtier.sidecar.cache.MissedRequest.Attempt;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.cache.ResponseStore.FillLease;
@@ -32,7 +31,7 @@ final class CacheFill implements CacheInterceptor {
     private final FillLease fillLease;
 
     private final String pathVersion;
-    private final Load load;
+    private final ResponseFill fill;
 
     /** Whether the request passes the cache, unless its response turns out to be cacheable. */
     private final boolean passes;
@@ -49,7 +48,6 @@ final class CacheFill implements CacheInterceptor {
     private CachedResponse afterFailure;
 
     private boolean privateFailure;
-    private boolean ended;
     private BodyRecorder bodyRecorder;
 
     CacheFill(
@@ -64,13 +62,13 @@ final class CacheFill implements CacheInterceptor {
         this.cacheMatch = cacheMatch.withoutResponse();
         this.fillLease = attempt.fillLease();
         this.pathVersion = fillLease == null ? null : fillLease.pathVersion();
-        this.load = load;
         this.cacheContext = cacheContext;
         CachedResponse usable = cacheMatch.usable(cacheRequest);
         this.stored =
                 usable != null && cacheContext.bodyMemoryBudget().tryReserve(usable.body().length) ? usable : null;
         this.replaces = usable != null;
         this.passes = attempt.uncacheable() && !replaces;
+        this.fill = new ResponseFill(load, cacheContext, cacheRequest, this.cacheMatch, fillLease, passes);
         this.reservedBytes = stored == null ? 0 : stored.body().length;
         this.forwardReason = fillLease == null
                 ? attempt.why()
@@ -139,7 +137,7 @@ final class CacheFill implements CacheInterceptor {
         }
         if (decision instanceof FillDecision.Freshen freshen) {
             CachedResponse fresh = revalidated(freshen.headers(), freshen.cacheControl());
-            end(fresh);
+            end(new Outcome.Value<>(fresh));
             return sendRevalidated(response, fresh, "");
         }
         String detail = endWithoutStoring(decision, status);
@@ -214,7 +212,7 @@ final class CacheFill implements CacheInterceptor {
         long patience = Math.max(
                 MIN_BODY_MILLIS,
                 cacheRequest.cacheRule().policy().stampedeProtection().maxWait().toMillis());
-        long timer = cacheContext.vertx().setTimer(patience, late -> load.stopSharing());
+        long timer = cacheContext.vertx().setTimer(patience, late -> fill.load().stopSharing());
         bodyRecorder = new BodyRecorder(
                 body.stream(),
                 CacheRule.maxBodyBytes(cacheRequest.cacheRule().policy()),
@@ -234,7 +232,7 @@ final class CacheFill implements CacheInterceptor {
                         }
                         return Future.succeededFuture();
                     }
-                    return end(Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion));
+                    return end(new Outcome.Value<>(Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion)));
                 });
         bodyRecorder.expect(body.length());
         if (CacheResponder.isGone(request)) {
@@ -284,81 +282,34 @@ final class CacheFill implements CacheInterceptor {
     /** Gives null if no response may replace the app's error. */
     private Future<CachedResponse> findFallback() {
         StaleResponses stale = new StaleResponses(cacheContext, cacheRequest);
-        return !ended && stored != null && stale.mayServe(stored)
+        return !fill.isFinished() && stored != null && stale.mayServe(stored)
                 ? stale.findFallback(stored)
                 : Future.succeededFuture();
     }
 
-    private void releaseStored() {
-        cacheContext.bodyMemoryBudget().release(reservedBytes);
-        reservedBytes = 0;
-    }
-
     /** Ends without an outcome, so that the next request asks the app. */
     private void abandon() {
-        end(load::abandon);
+        end(new Outcome.Abandoned<>());
     }
 
     /** Ends before the app was asked. */
     void decline() {
-        end(load::decline);
+        end(new Outcome.Declined<>());
     }
 
     private void unshared() {
-        if (!ended) {
-            cacheContext.responseStore().history().recordUnshared(cacheRequest, cacheMatch);
-            load.stopSharing();
-            abandon();
-        }
+        end(new Outcome.Unshared<>(false));
     }
 
     /** The failure of one user is not passed to others. */
     private void failed(int status) {
-        end(
-                privateFailure || !cacheRequest.credentials().isNone()
-                        ? load::abandon
-                        : () -> load.fail(new AppFailure(status)));
+        end(privateFailure || !cacheRequest.credentials().isNone() ? new Outcome.Abandoned<>() : new Outcome.Failed<>(new AppFailure(status)));
     }
 
-    private Future<Void> end(CachedResponse response) {
-        releaseStored();
-        load.freeSlot();
-        ResponseStore responses = cacheContext.responseStore();
-        // A response that is revalidated at each use may be for its sender alone.
-        boolean shareable =
-                Freshness.lifetime(response, cacheRequest.cacheRule().policy()) > 0;
-        if (shareable) {
-            responses.history().recordShared(cacheRequest, cacheMatch, response);
-        } else {
-            responses.history().recordUnshared(cacheRequest, cacheMatch);
-        }
-        Future<Boolean> storing = fillLease == null
-                ? Future.succeededFuture(false)
-                : cacheContext.callBlocking(() -> responses.store(cacheRequest, cacheMatch, fillLease, response));
-        return storing.onComplete(done -> load.share(
-                        key -> shareable ? new Turn.Shared(response, done.succeeded() && done.result()) : null))
-                .mapEmpty();
-    }
-
-    /** @param outcome ends the load */
-    private void end(Runnable outcome) {
-        if (ended) {
-            // The proxy passes its own 502 through the interceptors after a failure.
-            return;
-        }
-        ended = true;
-        releaseStored();
-        load.freeSlot();
-        if (fillLease == null) {
-            outcome.run();
-            return;
-        }
-        if (passes) {
-            cacheRequest.cacheRule().steps().bypassed();
-        }
-        // Requests that try again find the lease free.
-        cacheContext
-                .runBlocking(passes ? () -> PolicySteps.releaseUnused(fillLease.lease()) : fillLease.lease()::release)
-                .onComplete(released -> outcome.run());
+    /** Only the first call counts: after a failure, the proxy passes its own 502 through the interceptors. */
+    private Future<Void> end(Outcome<CachedResponse> outcome) {
+        cacheContext.bodyMemoryBudget().release(reservedBytes);
+        reservedBytes = 0;
+        return fill.end(outcome);
     }
 }

@@ -260,7 +260,7 @@ public final class ResponseStore {
     /** As {@link #claim}, to revalidate a response in the background; null if another request does. */
     FillLease claimRefresh(CacheRequest cacheRequest, CacheMatch cacheMatch) {
         String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
-        return FillLease.of(cacheRequest.cacheRule().steps().claimAnew(cacheMatch.key(), true), pathVersion);
+        return FillLease.of(cacheRequest.cacheRule().steps().claimRefresh(cacheMatch.key()), pathVersion);
     }
 
     /** Stores a response under its lease, if there is room for what is sent to Redis. Returns whether it is stored. */
