@@ -13,6 +13,7 @@ import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsMemory;
 import io.redtier.sidecar.http.Listeners;
+import io.redtier.sidecar.http.ProxyWorkers;
 import io.redtier.sidecar.internals.Buffers;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.proxy.ConnectionReuse;
@@ -23,7 +24,6 @@ import io.redtier.sidecar.proxy.ProxyVerticle;
 import io.redtier.sidecar.trace.TraceExport;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.List;
@@ -154,7 +154,7 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private void startProxy(int eventLoops) {
-        WorkerExecutor workers = vertx.createSharedWorkerExecutor("redtier-limits", WORKERS);
+        ProxyWorkers workers = ProxyWorkers.of(vertx, WORKERS);
         EventLoops.await(vertx.deployVerticle(
                 () -> {
                     ProxyVerticle proxyVerticle = new ProxyVerticle(

@@ -89,7 +89,10 @@ final class BatchRead<T> {
         if (found != null) {
             fetched.add(new FetchedEntry<>(keys.get(one.index), one.store, one.mark, found));
         }
-        return new Read<>(PolicySteps.found(snapshot, found), true);
+        boolean absence = found != null && found.value() == null;
+        return new Read<>(
+                absence ? new Found<>(null, Lookup.Source.NEGATIVE_HIT, false) : PolicySteps.found(snapshot, found),
+                true);
     }
 
     /** In a process that limits decompression, the maximum length also applies after decompression. */

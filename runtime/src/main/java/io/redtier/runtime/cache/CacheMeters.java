@@ -2,9 +2,10 @@ package io.redtier.runtime.cache;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
+import io.redtier.runtime.entry.DirectCounter;
+import io.redtier.runtime.entry.EntryScope;
 import io.redtier.runtime.load.CacheLoads;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -16,13 +17,13 @@ import java.util.function.ToDoubleFunction;
 
 /** Counts hits, misses, loads and refreshes of one cache. Thread-safe. */
 final class CacheMeters {
-    static final String CALLS = "redtier.cache.calls";
+    private static final String CALLS = "redtier.cache.calls";
     private static final String SAVED = "redtier.cache.saved";
     private static final Set<Event> HITS = EnumSet.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE);
 
     private final Map<Event, Counter> counters = new EnumMap<>(Event.class);
-    private final NearHits.Count nearHits;
-    private final MeterRegistry registry;
+    private final DirectCounter nearHits;
+    private final EntryScope registry;
     private final Timer loads;
     private final Counter puts;
     private final String cache;
@@ -31,9 +32,8 @@ final class CacheMeters {
     private volatile int lastLoadMillis;
 
     /** @param countsHits false where only the caller can tell whether a found entry is usable */
-    CacheMeters(
-            String cache, MeterRegistry registry, NearHits allNearHits, NotCachedReasons reasons, boolean countsHits) {
-        this.cache = cache;
+    CacheMeters(EntryScope registry, NotCachedReasons reasons, boolean countsHits) {
+        this.cache = registry.name();
         this.registry = registry;
         this.reasons = reasons;
         this.countsHits = countsHits;
@@ -45,14 +45,14 @@ final class CacheMeters {
                     registry.counter(
                             CALLS, "cache", cache, "result", event.name().toLowerCase(Locale.ROOT)));
         }
-        nearHits = allNearHits.of(cache);
+        nearHits = registry.directCounter(CALLS, "cache", cache, "result", "near_hit");
         // Only the first of several handles of one cache registers it: Micrometer warns of a second gauge.
         if (registry.find(SAVED).tag("cache", cache).timeGauge() == null) {
             TimeGauge.builder(SAVED, this, TimeUnit.SECONDS, CacheMeters::savedSeconds)
                     .description("Estimated time saved at the origin: cache hits multiplied by the mean load time")
                     .tag("cache", cache)
-                    .strongReference(true)
                     .register(registry);
+            registry.keep(this);
         }
     }
 
@@ -75,7 +75,7 @@ final class CacheMeters {
     private double savedSeconds() {
         double hits = HITS.stream()
                 .mapToDouble(event -> event == Event.NEAR_HIT
-                        ? nearHits.hits().sum()
+                        ? nearHits.count()
                         : counters.get(event).count())
                 .sum();
         return hits * loads.mean(TimeUnit.SECONDS);
@@ -163,8 +163,11 @@ final class CacheMeters {
     void count(Event event, int times) {
         if (event == Event.NEAR_HIT) {
             nearHits.add(times);
-        } else {
-            counters.get(event).increment(times);
+            return;
         }
+        if (event == Event.BYPASS) {
+            registry.usedWithoutPolicy();
+        }
+        counters.get(event).increment(times);
     }
 }

@@ -35,8 +35,10 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
     private volatile CacheSnapshot<T> latest;
     private volatile ActivePolicy absentIn;
     private boolean warnedOfAbsence;
-    private InvalidationListener listener;
-    private InvalidationListener.Member member;
+    private Membership membership;
+
+    private record Membership(
+            InvalidationListeners.Place place, InvalidationListener listener, InvalidationListener.Member member) {}
 
     CacheSnapshots(
             String name,
@@ -51,6 +53,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         this.origin = Origin.of(name, workers, meters);
         this.workers = workers;
         this.time = time;
+        workers.register(this);
     }
 
     // Each document that is taken is a new object. Its content would take too long to compare at every call.
@@ -62,7 +65,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         if (snapshot != null && snapshot.active() == active) {
             return snapshot;
         }
-        return active == absentIn ? null : update(active);
+        return active == absentIn ? null : update();
     }
 
     @Override
@@ -91,7 +94,22 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
         return snapshot;
     }
 
-    private synchronized CacheSnapshot<T> update(ActivePolicy active) {
+    /** Ends a subscription that the current document does not need, even if the cache is never used again. */
+    synchronized void policyChanged() {
+        if (latest == null) {
+            return;
+        }
+        if (!policies.current().document().caches().containsKey(name)) {
+            latest = null;
+            replaceMembership(null);
+        } else if (membership != null) {
+            current();
+        }
+    }
+
+    private synchronized CacheSnapshot<T> update() {
+        // Under the lock, so that a slow caller cannot return to an earlier document.
+        ActivePolicy active = policies.current();
         CacheEntry policy;
         try {
             policy = active.cache(name);
@@ -103,7 +121,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
             warnedOfAbsence = true;
             absentIn = active;
             latest = null;
-            leaveListener();
+            replaceMembership(null);
             return null;
         }
         warnedOfAbsence = false;
@@ -151,11 +169,12 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
     }
 
     private NearCache<T> newNear(CacheEntry policy, Generations generations, TagLog tagLog) {
-        leaveListener();
         if (!policy.hasNearCache()) {
+            replaceMembership(null);
             return null;
         }
-        InvalidationListener joined = workers.invalidationListener(policy.cluster(), policy.keyPrefix());
+        InvalidationListeners.Place place = new InvalidationListeners.Place(policy.cluster(), policy.keyPrefix());
+        InvalidationListener joined = workers.listeners().acquire(place);
         boolean servesStale = policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.ServeStale;
         NearCache<T> near = new NearCache<>(
                 policy.nearCache().maxEntries(),
@@ -165,17 +184,19 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
                 key -> joined.invalidate(name, key),
                 workers.nearCacheBudget());
         workers.nearCacheBudget().join(near);
-        listener = joined;
-        member = new InvalidationListener.Member(name, near, generations, tagLog);
-        listener.join(member);
+        InvalidationListener.Member member = new InvalidationListener.Member(name, near, generations, tagLog);
+        joined.join(member);
+        replaceMembership(new Membership(place, joined, member));
         return near;
     }
 
-    private void leaveListener() {
-        if (listener != null) {
-            listener.leave(member);
-            workers.nearCacheBudget().leave(member.near());
-            listener = null;
+    /** Leaves after joining, so that a new near cache with the same key prefix keeps the subscription. */
+    private void replaceMembership(Membership next) {
+        if (membership != null) {
+            membership.listener().leave(membership.member());
+            workers.nearCacheBudget().leave(membership.member().near());
+            workers.listeners().release(membership.place());
         }
+        membership = next;
     }
 }

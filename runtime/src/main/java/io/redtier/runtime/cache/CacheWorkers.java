@@ -1,6 +1,5 @@
 package io.redtier.runtime.cache;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.cache.format.UnpackLimit;
@@ -10,6 +9,8 @@ import io.redtier.runtime.context.CapturedContext;
 import io.redtier.runtime.context.FailureText;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.entry.EntryScopes;
+import io.redtier.runtime.entry.WeakValues;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.mask.Masks;
@@ -19,8 +20,11 @@ import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.tag.TagLogs;
 import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +49,7 @@ public final class CacheWorkers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWorkers.class);
 
     private final PolicyStore policies;
-    private final NearHits nearHits;
+
     private final AppContext app;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -54,9 +58,10 @@ public final class CacheWorkers implements AutoCloseable {
     private final ExecutorService loaders;
     private final ScheduledExecutorService timer;
     private final ScheduledCalls renewals;
-    private final Map<Place, InvalidationListener> listeners = new ConcurrentHashMap<>();
-    private final Map<String, Generations> generations = new ConcurrentHashMap<>();
-    private final Map<String, CacheLoads> loads = new ConcurrentHashMap<>();
+    private final InvalidationListeners listeners;
+    private final Set<CacheSnapshots<?>> handles = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Map<String, Generations> generations = WeakValues.map();
+    private final Map<String, CacheLoads> loads = WeakValues.map();
     private final NearCacheBudget nearCacheBudget = new NearCacheBudget();
     private final OrphanedLeases orphans = new OrphanedLeases();
     private volatile UnpackLimit unpackLimit;
@@ -65,16 +70,16 @@ public final class CacheWorkers implements AutoCloseable {
      * @param policies gives the clusters' connections
      * @param time     clock of the lease renewals
      */
-    public CacheWorkers(PolicyStore policies, Time time, NearHits nearHits, MeterRegistry registry, AppContext app) {
+    public CacheWorkers(PolicyStore policies, Time time, EntryScopes scopes, AppContext app) {
         this.app = app;
         this.policies = policies;
-        this.nearHits = nearHits;
+        this.listeners = new InvalidationListeners(policies);
         this.notCached = new NotCachedReasons(time.clock());
         policies.reports().notCached(notCached::recent);
         this.timer = time.scheduler("redtier-cache-hold", ScheduledCalls.THREADS);
         this.renewals = new ScheduledCalls(time, timer);
         InvalidationSender sender = new InvalidationSender(policies, this);
-        this.pending = new PendingInvalidations(registry, sender::mayPurge, sender);
+        this.pending = new PendingInvalidations(scopes, sender::mayPurge, sender);
         this.tagLogs = new TagLogs(policies, timer, pending);
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 THREADS,
@@ -85,10 +90,25 @@ public final class CacheWorkers implements AutoCloseable {
                 task -> DaemonThreads.create(task, "redtier-cache-load"));
         executor.allowCoreThreadTimeOut(true);
         this.loaders = executor;
-        policies.addListener(document -> loads.values().forEach(CacheLoads::policyChanged));
+        policies.addListener(document -> policyChanged());
     }
 
-    private record Place(String cluster, String keyPrefix) {}
+    private void policyChanged() {
+        loads.values().forEach(CacheLoads::policyChanged);
+        List<CacheSnapshots<?>> known;
+        synchronized (handles) {
+            known = List.copyOf(handles);
+        }
+        known.forEach(CacheSnapshots::policyChanged);
+        tagLogs.forgetUnused();
+    }
+
+    /** Tells a handle of each new document, as long as the handle exists. */
+    void register(CacheSnapshots<?> handle) {
+        synchronized (handles) {
+            handles.add(handle);
+        }
+    }
 
     /** Limits decompression in the caches that are created from now on; null stands for no limit. */
     public void limitUnpacking(UnpackLimit limit) {
@@ -97,10 +117,6 @@ public final class CacheWorkers implements AutoCloseable {
 
     UnpackLimit unpackLimit() {
         return unpackLimit;
-    }
-
-    NearHits nearHits() {
-        return nearHits;
     }
 
     /** The generation of a cache, shared by all that use it: whoever invalidates it does so for the whole process at once. */
@@ -189,9 +205,8 @@ public final class CacheWorkers implements AutoCloseable {
         return result;
     }
 
-    InvalidationListener invalidationListener(String cluster, String keyPrefix) {
-        return listeners.computeIfAbsent(
-                new Place(cluster, keyPrefix), place -> new InvalidationListener(policies, cluster, keyPrefix));
+    InvalidationListeners listeners() {
+        return listeners;
     }
 
     /** Waits until interrupted loads have released their leases: other processes would wait for them to expire. */
@@ -215,6 +230,6 @@ public final class CacheWorkers implements AutoCloseable {
         orphans.close();
         tagLogs.close();
         timer.shutdownNow();
-        listeners.values().forEach(InvalidationListener::close);
+        listeners.close();
     }
 }

@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.invalidation.VersionMarker;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decode
                     CacheStore.EXPLAIN,
                     withoutExpiry.stream()
                             .map(entry -> entry.store().explainCall())
-                            .toList());
+                            .toList(),
+                    Repeat.READ);
             for (int i = 0; i < replies.size(); i++) {
                 FetchedEntry<T> entry = withoutExpiry.get(i);
                 long ttl = (Long) ((List<?>) replies.get(i)).get(0);

@@ -1,6 +1,5 @@
 package io.redtier.runtime.cache;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.AsyncCacheLoader;
 import io.redtier.runtime.Cache;
@@ -15,6 +14,7 @@ import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.entry.EntryScope;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.PolicyStore;
 import java.util.List;
@@ -45,12 +45,12 @@ public final class LabeledCache {
     public LabeledCache(
             String name,
             PolicyStore policies,
-            MeterRegistry registry,
+            EntryScope registry,
             CacheWorkers workers,
             AsyncOperations operations,
             Time time) {
-        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
-        CacheMeters withoutHits = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), false);
+        this.meters = new CacheMeters(registry, workers.notCached(), true);
+        CacheMeters withoutHits = new CacheMeters(registry, workers.notCached(), false);
         this.snapshots = new CacheSnapshots<>(name, new LabeledCodec(), policies, withoutHits, workers, time);
         this.operations = operations;
         this.loads = new AsyncLoads(operations);

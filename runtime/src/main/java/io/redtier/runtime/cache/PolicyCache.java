@@ -2,7 +2,6 @@ package io.redtier.runtime.cache;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.BulkCacheLoader;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.CacheExpiry;
@@ -21,6 +20,7 @@ import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.format.ValueCodec;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.cache.near.NearCache;
+import io.redtier.runtime.entry.EntryScope;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.proxy.ProxyCache;
@@ -56,11 +56,11 @@ public final class PolicyCache<T> implements Cache<T> {
             ObjectMapper json,
             JavaType type,
             PolicyStore policies,
-            MeterRegistry registry,
+            EntryScope registry,
             CacheWorkers workers,
             Time time) {
         this.name = name;
-        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
+        this.meters = new CacheMeters(registry, workers.notCached(), true);
         this.codec = new ValueCodec<T>(json, type).unpacking(workers.unpackLimit());
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
         this.workers = workers;

@@ -2,7 +2,6 @@ package io.redtier.runtime.cache;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Lookup;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
@@ -12,6 +11,7 @@ import io.redtier.runtime.cache.format.ValueCodec;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
+import io.redtier.runtime.entry.EntryScope;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.LeaseAnswer;
@@ -51,14 +51,14 @@ public final class PolicySteps<T> implements CacheSteps<T> {
             ObjectMapper json,
             JavaType type,
             PolicyStore policies,
-            MeterRegistry registry,
+            EntryScope registry,
             CacheWorkers workers,
             Time time) {
         this.name = name;
         this.pending = workers.pending().of(name);
         this.reports = policies.reports();
         this.tap = policies.taps().cache(name);
-        this.meters = new CacheMeters(name, registry, workers.nearHits(), workers.notCached(), true);
+        this.meters = new CacheMeters(registry, workers.notCached(), true);
         ValueCodec<T> codec = new ValueCodec<T>(json, type).unpacking(workers.unpackLimit());
         this.snapshots = new CacheSnapshots<>(name, codec, policies, meters, workers, time);
         this.refresher = workers.newRefresher();
@@ -83,6 +83,19 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     public Found<T> find(String key) {
         CacheSnapshot<T> snapshot = snapshots.readable();
         return snapshot == null ? null : find(snapshot, key, snapshot.policy().readFrom());
+    }
+
+    /** As {@link #find}, but a cached absence is found too, with the value null. */
+    public Found<T> findValueOrAbsence(String key) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        Cached<T> cached =
+                snapshot == null ? null : read(snapshot, key, snapshot.policy().readFrom());
+        return cached == null
+                ? null
+                : new Found<>(
+                        cached.lookup().value(),
+                        cached.lookup().source(),
+                        cached.lookup().value() != null && cached.refreshDue());
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.redtier.runtime.client;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.AsyncLock;
 import io.redtier.runtime.AsyncRateLimiter;
@@ -16,13 +15,14 @@ import io.redtier.runtime.WriteBehind;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheWorkers;
 import io.redtier.runtime.cache.LabeledCache;
-import io.redtier.runtime.cache.NearHits;
 import io.redtier.runtime.cache.PolicyCache;
 import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.near.NearCacheBudget;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.contract.KeySchema;
+import io.redtier.runtime.entry.EntryScope;
+import io.redtier.runtime.entry.EntryScopes;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.json.WholeJson;
@@ -57,7 +57,6 @@ import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -75,7 +74,7 @@ public final class HandleFactory implements AutoCloseable {
     /** For cached values: reads sets in their order. */
     private final ObjectMapper cacheJson;
 
-    private final MeterRegistry meters;
+    private final EntryScopes scopes;
     private final Time time;
     private final AppContext app;
     private final BackgroundTasks backgroundTasks;
@@ -84,15 +83,11 @@ public final class HandleFactory implements AutoCloseable {
     private final PreviousWriteLocations earlier = new PreviousWriteLocations();
     private final Identities identities;
     private final ScriptedRateLimiter limiter;
-    private final Map<CacheHandle, PolicyCache<?>> caches = new ConcurrentHashMap<>();
-    private final Map<CacheHandle, CacheSteps<?>> steps = new ConcurrentHashMap<>();
-    private final Map<CacheHandle, ProxyCache<?>> asyncCaches = new ConcurrentHashMap<>();
-
-    private final Map<CacheHandle, PendingWrites<?>> pendingWrites = new ConcurrentHashMap<>();
 
     private final ScheduledRuns scheduledRuns;
 
-    private record CacheHandle(String name, JavaType type) {}
+    /** A cache has one handle per class and type of values, so that callers may ask for it at each use. */
+    private record CacheHandle(Class<?> kind, JavaType type) {}
 
     /**
      * @param instanceName name of this instance in reports
@@ -115,19 +110,23 @@ public final class HandleFactory implements AutoCloseable {
         RecentCounts counts = new RecentCounts(own, System::nanoTime);
         this.payloads = payloads;
         this.cacheJson = WholeJson.keepingOrder(json);
-        this.meters = new CompositeMeterRegistry().add(registry).add(own);
+        this.scopes = new EntryScopes(registry, own);
+        MeterRegistry meters = scopes.shared();
         this.time = time;
         this.scheduledRuns = new ScheduledRuns(this::lock, connections.retryFor());
         this.backgroundTasks = new BackgroundTasks(time, app);
         this.app = app;
         this.policies = new PolicyStore(connections, meters, instanceName, counts);
-        this.cacheWorkers = new CacheWorkers(policies, time, new NearHits(registry, own), meters, app);
+        policies.beforeActivation(scopes::follow);
+        policies.beforeActivation(
+                document -> counts.retainCaches(document.caches().keySet()));
+        this.cacheWorkers = new CacheWorkers(policies, time, scopes, app);
         this.identities = new Identities(() -> policies.current().document(), meters, time.clock());
         InMemoryDecisions inMemory =
                 new InMemoryDecisions(limitsInMemory, policies, backgroundTasks.operations, meters, time);
         backgroundTasks.running.add(inMemory);
         this.limiter = new ScriptedRateLimiter(
-                policies, meters, counts.rejectedKeys(), time, backgroundTasks.operations, identities, inMemory);
+                policies, scopes, counts.rejectedKeys(), time, backgroundTasks.operations, identities, inMemory);
         backgroundTasks.running.add(identities);
         policies.prepareWith(document -> identities.prepare(document, FIRST_KEYS_TIMEOUT));
         policies.addListener(document -> identities.update());
@@ -194,27 +193,29 @@ public final class HandleFactory implements AutoCloseable {
                 values(name, type),
                 changes(name, type),
                 backgroundTasks.partitionLeases,
-                meters,
+                cacheScope(name),
                 workers().members(),
                 app);
     }
 
-    private <T> PolicyCache<T> values(String requested, JavaType type) {
-        String name = KeySchema.cacheName(requested);
-        // One per name and type, so that callers may ask for it at each use.
-        @SuppressWarnings("unchecked")
-        PolicyCache<T> cache = (PolicyCache<T>) caches.computeIfAbsent(
-                new CacheHandle(name, type),
-                handle -> new PolicyCache<>(name, cacheJson, type, policies, meters, cacheWorkers, time));
-        return cache;
+    private EntryScope cacheScope(String requested) {
+        return scopes.cache(KeySchema.cacheName(requested));
+    }
+
+    private <T> PolicyCache<T> values(String name, JavaType type) {
+        return cacheScope(name)
+                .part(
+                        new CacheHandle(PolicyCache.class, type),
+                        (scope, handle) ->
+                                new PolicyCache<>(scope.name(), cacheJson, type, policies, scope, cacheWorkers, time));
     }
 
     public <T> ProxyCache<T> asyncCache(String name, JavaType type) {
         PolicyCache<T> values = values(name, type);
-        // One, too: callers that miss the same key meet in it.
-        @SuppressWarnings("unchecked")
-        ProxyCache<T> cache = (ProxyCache<T>) asyncCaches.computeIfAbsent(
-                new CacheHandle(name, type), handle -> values.async(backgroundTasks.operations));
+        ProxyCache<T> cache = cacheScope(name)
+                .part(
+                        new CacheHandle(ProxyCache.class, type),
+                        (scope, handle) -> values.async(backgroundTasks.operations));
         return new WriteBehindCache<>(values, this.<T>changes(name, type)).async(cache, backgroundTasks.operations);
     }
 
@@ -225,13 +226,12 @@ public final class HandleFactory implements AutoCloseable {
                 .async(values.async(backgroundTasks.operations, limit), backgroundTasks.operations);
     }
 
-    public <T> CacheSteps<T> steps(String requested, JavaType type) {
-        String name = KeySchema.cacheName(requested);
-        @SuppressWarnings("unchecked")
-        CacheSteps<T> found = (CacheSteps<T>) steps.computeIfAbsent(
-                new CacheHandle(name, type),
-                handle -> new PolicySteps<>(name, cacheJson, type, policies, meters, cacheWorkers, time));
-        return found;
+    public <T> CacheSteps<T> steps(String name, JavaType type) {
+        return cacheScope(name)
+                .part(
+                        new CacheHandle(CacheSteps.class, type),
+                        (scope, handle) ->
+                                new PolicySteps<>(scope.name(), cacheJson, type, policies, scope, cacheWorkers, time));
     }
 
     public boolean invalidateTags(Collection<String> tags) {
@@ -247,7 +247,8 @@ public final class HandleFactory implements AutoCloseable {
         PolicyTransitions transitions = new PolicyTransitions(cacheWorkers.pending());
         policies.activateWith(transitions::activate);
         ObjectCaches.Parts parts = new ObjectCaches.Parts(
-                name -> new LabeledCache(name, policies, meters, cacheWorkers, backgroundTasks.operations, time),
+                name -> new LabeledCache(
+                        name, policies, scopes.cache(name), cacheWorkers, backgroundTasks.operations, time),
                 (name, type) -> new WriteBehindCache<>(values(name, type), changes(name, type)),
                 transitions,
                 policies::signingKey,
@@ -257,12 +258,16 @@ public final class HandleFactory implements AutoCloseable {
 
     private <T> PendingWrites<T> changes(String requested, JavaType type) {
         String name = KeySchema.cacheName(requested);
-        @SuppressWarnings("unchecked")
-        PendingWrites<T> changes = (PendingWrites<T>) pendingWrites.computeIfAbsent(
-                new CacheHandle(name, type),
-                handle -> new PendingWrites<>(
-                        name, payloads, type, policies, earlier, reason -> cacheWorkers.reportAltered(name, reason)));
-        return changes;
+        return scopes.cache(name)
+                .part(
+                        new CacheHandle(PendingWrites.class, type),
+                        (scope, handle) -> new PendingWrites<>(
+                                name,
+                                payloads,
+                                type,
+                                policies,
+                                earlier,
+                                reason -> cacheWorkers.reportAltered(name, reason)));
     }
 
     public AsyncLock asyncLock(String name) {
@@ -270,7 +275,7 @@ public final class HandleFactory implements AutoCloseable {
     }
 
     public LeaseLock lock(String name) {
-        return new LeaseLock(name, policies, time, backgroundTasks.locks, backgroundTasks.notifier, meters);
+        return new LeaseLock(name, policies, time, backgroundTasks.locks, backgroundTasks.notifier, scopes.lock(name));
     }
 
     public Deadlocks deadlocks() {
@@ -292,7 +297,7 @@ public final class HandleFactory implements AutoCloseable {
                 type,
                 policies,
                 backgroundTasks.notifier,
-                new QueueMeters(meters, name),
+                new QueueMeters(scopes.queue(name), name),
                 tracing,
                 workers().members(),
                 app);
@@ -308,6 +313,7 @@ public final class HandleFactory implements AutoCloseable {
         backgroundTasks.close();
         cacheWorkers.pending().close();
         policies.close();
+        scopes.close();
     }
 
     /** Runs the background tasks of one {@code Redtier} until it is closed. Thread-safe. */

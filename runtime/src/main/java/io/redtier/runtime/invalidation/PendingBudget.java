@@ -1,9 +1,10 @@
 package io.redtier.runtime.invalidation;
 
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -18,7 +19,7 @@ final class PendingBudget {
     private static final int RENEWAL_BYTES = 200;
 
     private final AtomicLong free;
-    private final List<PendingSet> sets = new CopyOnWriteArrayList<>();
+    private final Set<PendingSet> sets = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** @param bytesOfOneCache what one cache can hold while the others hold nothing */
     PendingBudget(long bytesOfOneCache) {
@@ -35,7 +36,7 @@ final class PendingBudget {
         return target instanceof Target.Tag ? ENTRY_BYTES : 0;
     }
 
-    void join(PendingSet set) {
+    synchronized void join(PendingSet set) {
         sets.add(set);
     }
 
@@ -53,7 +54,7 @@ final class PendingBudget {
     }
 
     /** Returns the largest set that a purge may replace, if it holds more than these bytes. */
-    Optional<PendingSet> largestPurgeableAbove(long bytes) {
+    synchronized Optional<PendingSet> largestPurgeableAbove(long bytes) {
         return sets.stream()
                 .filter(set -> set.heldBytes() > bytes && set.isPurgeable())
                 .max(Comparator.comparingLong(PendingSet::heldBytes));

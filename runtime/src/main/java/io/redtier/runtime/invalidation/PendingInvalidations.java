@@ -2,8 +2,10 @@ package io.redtier.runtime.invalidation;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.entry.EntryScope;
+import io.redtier.runtime.entry.EntryScopes;
+import io.redtier.runtime.entry.WeakValues;
 import io.redtier.runtime.thread.DaemonThreads;
 import io.redtier.runtime.thread.Sleep;
 import java.time.Duration;
@@ -11,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +31,11 @@ public final class PendingInvalidations implements AutoCloseable {
     /** Longer than the pause of a switchover. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    private final MeterRegistry registry;
+    private final EntryScopes scopes;
     private final Sender sender;
     private final Predicate<String> mayPurge;
     private final PendingBudget budget = new PendingBudget(MAX_BYTES);
-    private final Map<String, PendingSet> sets = new ConcurrentHashMap<>();
+    private final Map<String, PendingSet> sets = WeakValues.map();
     private final MissedChanges missed = new MissedChanges();
     private volatile boolean closed;
 
@@ -49,8 +50,8 @@ public final class PendingInvalidations implements AutoCloseable {
     }
 
     /** @param mayPurge tells whether the current policy of a cache allows a purge on overflow */
-    public PendingInvalidations(MeterRegistry registry, Predicate<String> mayPurge, Sender sender) {
-        this.registry = registry;
+    public PendingInvalidations(EntryScopes scopes, Predicate<String> mayPurge, Sender sender) {
+        this.scopes = scopes;
         this.mayPurge = mayPurge;
         this.sender = sender;
     }
@@ -71,13 +72,16 @@ public final class PendingInvalidations implements AutoCloseable {
         return missed;
     }
 
+    /** The set and the scope refer to each other. The sender's thread keeps both while invalidations are pending. */
     private PendingSet create(String cache) {
+        EntryScope registry = scopes.cache(cache);
         Counter dropped = Counter.builder("redtier.cache.invalidations.dropped")
                 .description("Failed invalidations that will not be repeated")
                 .tag("cache", cache)
                 .register(registry);
-        PendingSet created =
-                new PendingSet(cache, budget, () -> mayPurge.test(cache), dropped, set -> startSender(cache, set));
+        PendingSet created = new PendingSet(
+                cache, budget, () -> mayPurge.test(cache), dropped, set -> startSender(registry.name(), set));
+        registry.keep(created);
         budget.join(created);
         Gauge.builder("redtier.cache.invalidations.pending", created, PendingSet::size)
                 .description("Failed invalidations that are repeated until Redis confirms them")

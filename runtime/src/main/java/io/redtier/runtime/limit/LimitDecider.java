@@ -1,10 +1,10 @@
 package io.redtier.runtime.limit;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.entry.EntryScopes;
 import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
@@ -46,7 +46,7 @@ final class LimitDecider {
             PolicyStore policies,
             PreparedLimits prepared,
             AsyncOperations operations,
-            MeterRegistry meters,
+            EntryScopes meters,
             Time time,
             InMemoryDecisions memory) {
         this.policies = policies;

@@ -1,9 +1,9 @@
 package io.redtier.runtime.limit;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
+import io.redtier.runtime.entry.EntryScopes;
 import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.policy.PolicyStore;
@@ -32,7 +32,7 @@ final class ResponseCosts {
     private final PreparedLimits prepared;
     private final LocalFallbackLimiter fallback;
     private final AsyncOperations operations;
-    private final MeterRegistry meters;
+    private final EntryScopes meters;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     ResponseCosts(
@@ -40,7 +40,7 @@ final class ResponseCosts {
             PreparedLimits prepared,
             LocalFallbackLimiter fallback,
             AsyncOperations operations,
-            MeterRegistry meters) {
+            EntryScopes meters) {
         this.policies = policies;
         this.prepared = prepared;
         this.fallback = fallback;
@@ -152,7 +152,8 @@ final class ResponseCosts {
     }
 
     private void count(String limit, String result) {
-        meters.counter("redtier.limit.response.costs", "limit", limit, "result", result)
+        meters.limit(limit)
+                .counter("redtier.limit.response.costs", "limit", limit, "result", result)
                 .increment();
     }
 }

@@ -1,6 +1,5 @@
 package io.redtier.runtime.limit;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import io.redtier.runtime.AdmittedRequest;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.LimitExplanation;
@@ -8,6 +7,7 @@ import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.Time;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.document.LimitEntry;
+import io.redtier.runtime.entry.EntryScopes;
 import io.redtier.runtime.identity.Identities;
 import io.redtier.runtime.identity.Identity;
 import io.redtier.runtime.limit.LimitCall.Mode;
@@ -51,7 +51,7 @@ public final class ScriptedRateLimiter implements ProxyRateLimiter {
      */
     public ScriptedRateLimiter(
             PolicyStore policies,
-            MeterRegistry meters,
+            EntryScopes meters,
             RejectedKeys rejectedKeys,
             Time time,
             AsyncOperations operations,

@@ -38,6 +38,7 @@ public final class PolicyStore implements AutoCloseable {
     private final ConnectionSettings settings;
     private final MeterRegistry meters;
     private final List<Consumer<PolicyDocument>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<PolicyDocument>> earlyListeners = new CopyOnWriteArrayList<>();
     /** Changed under the lock, read without it: callers must not wait while connections are closed. */
     private final Map<String, PolicyFeed> feeds = new ConcurrentHashMap<>();
 
@@ -98,6 +99,11 @@ public final class PolicyStore implements AutoCloseable {
     /** Sets what runs before a newer document may take effect, in the thread of the source. It may block briefly. */
     public void prepareWith(Consumer<PolicyDocument> preparation) {
         this.preparation = preparation;
+    }
+
+    /** Calls the listener just before each document takes effect, in the order of the documents; it must not block. */
+    public void beforeActivation(Consumer<PolicyDocument> listener) {
+        earlyListeners.add(listener);
     }
 
     /** Sets a wrapper for the step that makes a document visible. The wrapper must run the step, and must not block. */
@@ -225,11 +231,16 @@ public final class PolicyStore implements AutoCloseable {
                 return;
             }
             errors.remove(source);
+            call(earlyListeners, document);
             activate(document);
         }
         LOG.info("policy generation {} (revision {}) from {}", document.generation(), document.revision(), source);
         meters.counter("redtier.document.changes").increment();
         feeds.values().forEach(PolicyFeed::wake);
+        call(listeners, document);
+    }
+
+    private static void call(List<Consumer<PolicyDocument>> listeners, PolicyDocument document) {
         for (Consumer<PolicyDocument> listener : listeners) {
             try {
                 listener.accept(document);

@@ -61,6 +61,12 @@ public final class RecentCounts {
         return withheldBy.computeIfAbsent(cache, name -> new HotKeys(nanoTime));
     }
 
+    /** Drops the counted keys and headers of all other caches. */
+    public void retainCaches(Set<String> caches) {
+        hotKeys.keySet().retainAll(caches);
+        withheldBy.keySet().retainAll(caches);
+    }
+
     /** Returns the hits of a cache since the instance started. */
     long totalHits(String cache) {
         return total(registry.find("redtier.cache.calls").tag("cache", cache).tag("result", HITS::contains));
@@ -161,7 +167,9 @@ public final class RecentCounts {
         Map<Counter, Long> gains = new HashMap<>();
         now.counts().forEach((counter, count) -> {
             if (counter.meter().equals(meter)) {
-                gains.put(counter, count - before.getOrDefault(counter, 0L));
+                long earlierCount = before.getOrDefault(counter, 0L);
+                // The meters of an entry that was removed start again at 0.
+                gains.put(counter, count < earlierCount ? count : count - earlierCount);
             }
         });
         return gains;

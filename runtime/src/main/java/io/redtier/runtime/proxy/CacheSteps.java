@@ -56,7 +56,7 @@ public interface CacheSteps<T> {
      * @param longest values that are stored in so many bytes or more are not read; 1 or more
      * @param latest  whether the primary is to answer even if the policy has replicas answer reads, see {@link
      *                #findLatest}
-     * @return in the order of the keys
+     * @return in the order of the keys; a cached absence is found with the value null
      */
     List<Read<T>> findAll(List<String> keys, int longest, boolean latest);
 

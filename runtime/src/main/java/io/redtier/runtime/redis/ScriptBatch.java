@@ -33,6 +33,7 @@ public final class ScriptBatch {
         }
         BulkCall all = new BulkCall(calls.stream()
                 .map(call -> new ScriptCall(script, call.keys(), call.args(), null))
+                .map(call -> repeat.reads() ? call.readOnly() : call)
                 .toList());
         return redis.call(calls.get(0).keys().get(0), all::executeOrThrow, repeat);
     }

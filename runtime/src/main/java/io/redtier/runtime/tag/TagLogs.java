@@ -4,6 +4,7 @@ import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.entry.WeakValues;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.policy.ActivePolicy;
@@ -36,6 +37,8 @@ public final class TagLogs implements AutoCloseable {
 
     private final WarningThrottle warnings = new WarningThrottle();
     private final Map<Place, TagLog> logs = new ConcurrentHashMap<>();
+    /** Also has the forgotten logs that a cache still holds, so that a place never has two. */
+    private final Map<Place, TagLog> alive = WeakValues.map();
 
     private record Place(RedisConnection redis, String keyPrefix) {}
 
@@ -47,8 +50,19 @@ public final class TagLogs implements AutoCloseable {
 
     /** Returns the log that all caches with this key prefix share. */
     public TagLog of(RedisConnection redis, String keyPrefix) {
-        logs.keySet().removeIf(place -> !policies.current().connections().containsValue(place.redis()));
-        return logs.computeIfAbsent(new Place(redis, keyPrefix), place -> new TagLog(redis, keyPrefix, calls));
+
+        return logs.computeIfAbsent(
+                new Place(redis, keyPrefix),
+                place -> alive.computeIfAbsent(place, absent -> new TagLog(redis, keyPrefix, calls)));
+    }
+
+    /** Drops the logs of the key prefixes and connections that no cache uses. */
+    public void forgetUnused() {
+        logs.keySet().removeIf(place -> {
+            ActivePolicy active = policies.current();
+            return active.document().caches().values().stream()
+                    .noneMatch(cache -> place.equals(new Place(active.redis(cache.cluster()), cache.keyPrefix())));
+        });
     }
 
     /**

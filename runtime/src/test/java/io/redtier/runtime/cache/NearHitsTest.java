@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.cache.CacheMeters.Event;
+import io.redtier.runtime.entry.EntryScopes;
 import java.time.Clock;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -22,12 +23,10 @@ class NearHitsTest {
     /** The registries of one instance. */
     private static final class Instance {
         private final SimpleMeterRegistry reported = new SimpleMeterRegistry();
-        private final MeterRegistry both;
-        private final NearHits nearHits;
+        private final EntryScopes scopes;
 
         Instance(MeterRegistry application) {
-            both = new CompositeMeterRegistry().add(application).add(reported);
-            nearHits = new NearHits(application, reported);
+            scopes = new EntryScopes(application, reported);
         }
 
         double reportedHits() {
@@ -38,7 +37,7 @@ class NearHitsTest {
         }
 
         CacheMeters handle(String cache) {
-            return new CacheMeters(cache, both, nearHits, new NotCachedReasons(Clock.systemUTC()), true);
+            return new CacheMeters(scopes.cache(cache), new NotCachedReasons(Clock.systemUTC()), true);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.entry.EntryScopes;
 import io.redtier.runtime.invalidation.PendingInvalidations;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.invalidation.Target;
@@ -60,8 +61,10 @@ class ReconnectInterruptsIT {
     @Test
     void anInterruptDropsNoPendingInvalidation() {
         AtomicInteger attempts = new AtomicInteger();
-        try (PendingInvalidations pending =
-                new PendingInvalidations(new SimpleMeterRegistry(), cache -> false, (cache, targets) -> {
+        try (PendingInvalidations pending = new PendingInvalidations(
+                new EntryScopes(new SimpleMeterRegistry(), new SimpleMeterRegistry()),
+                cache -> false,
+                (cache, targets) -> {
                     if (attempts.incrementAndGet() == 1) {
                         Thread.currentThread().interrupt();
                         throw new RedisUnavailableException(Documents.CLUSTER, "the pool is closed", null);

@@ -42,6 +42,7 @@ final class CacheReads {
     private final ByteBudget budget;
     private final Capacity misses;
     private final ReadAnswers answers;
+    private final RefreshLeases refreshLeases;
     private final RequestBatcher<Reading, Read<RawJson>> batcher;
     private final RequestBatcher<SizedReading, Read<RawJson>> sizedBatcher;
     private final KnownSizes sizes = new KnownSizes(LARGE);
@@ -74,6 +75,7 @@ final class CacheReads {
         this.leases = leases;
         this.valueSizes = new ValueSizes(limits.bodyBytes(), budget.largestValue());
         this.budget = budget;
+        this.refreshLeases = new RefreshLeases(vertx);
         this.answers = new ReadAnswers(limits.transfer());
         this.misses = new Capacity(limits.misses(), "cache reads that wait for a load", shed);
         this.batcher =
@@ -164,7 +166,7 @@ final class CacheReads {
             hit(reading, read.found(), false);
         } else if (reading.claims() && (read.complete() || hasNothingToRead(reading.policy()))) {
             claim(reading);
-        } else if (read.complete() && reading.policy().negativeTtl() == null) {
+        } else if (read.complete()) {
             answer(reading.call(), "miss", null);
         } else {
             readAlone(reading, valueSizes.usual(reading.policy()));
@@ -177,7 +179,7 @@ final class CacheReads {
                 && !handles.isReachable(policy);
     }
 
-    /** For a value that is large or a Hash, and for an absence, which a batch does not tell from a miss. */
+    /** For a value that is large or a Hash. */
     private void readAlone(Reading reading, int expectedBytes) {
         Call call = reading.call();
         ValueMemory memory = new ValueMemory(budget, call);
@@ -204,12 +206,12 @@ final class CacheReads {
             return null;
         }
         valueSizes.check(reading.policy(), reading.steps(), reading.key(), reservedBytes);
-        CacheSteps<RawJson> steps = reading.steps().unpacking(UnpackLimit.of(reservedBytes));
+        PolicySteps<RawJson> steps = reading.steps().unpacking(UnpackLimit.of(reservedBytes));
         if (!reading.claims()) {
             Lookup<RawJson> cached = steps.lookup(reading.key());
             return cached == null ? null : new Found<>(cached.value(), cached.source(), false);
         }
-        Found<RawJson> found = steps.find(reading.key());
+        Found<RawJson> found = steps.findValueOrAbsence(reading.key());
         if (found != null) {
             reading.steps().used(found);
         }
@@ -259,8 +261,8 @@ final class CacheReads {
             call.then(budget.reserveAll(call, found.value().bytes()).granted(), granted -> hit(reading, found, true));
         } else if (found.refreshDue() && reading.refresh()) {
             call.then(
-                    call.blocking(() -> reading.steps().claimRefresh(reading.key()))
-                            .otherwiseEmpty(),
+                    refreshLeases.ask(call, reading.policy().cluster(), () -> reading.steps()
+                            .claimRefresh(reading.key())),
                     lease -> answers.send(
                             call, found, lease == null ? null : leases.offer(call, reading.policy(), lease)));
         } else {

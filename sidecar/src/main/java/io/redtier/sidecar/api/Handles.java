@@ -24,6 +24,7 @@ final class Handles {
     private final Map<String, AsyncLock> locks = new HashMap<>();
     private final Map<String, StreamQueue<RawJson>> queues = new HashMap<>();
     private final Map<String, PolicySteps<RawJson>> steps = new HashMap<>();
+    private long generation;
 
     Handles(Redtier redtier) {
         this.redtier = redtier;
@@ -31,12 +32,19 @@ final class Handles {
 
     /** @throws ApiException if the sidecar has no policies yet */
     PolicyDocument document() {
-        return redtier.document()
+        PolicyDocument current = redtier.document()
                 .orElseThrow(() -> ApiException.temporary(
                         "no-policy",
                         "No policy",
                         "the sidecar has not received the workload's policies yet; try again, and check that a policy"
                                 + " targets this workload"));
+        if (current.generation() != generation) {
+            generation = current.generation();
+            locks.keySet().retainAll(current.locks().keySet());
+            queues.keySet().retainAll(current.queues().keySet());
+            steps.keySet().retainAll(current.caches().keySet());
+        }
+        return current;
     }
 
     AsyncLock lock(String name) {

@@ -49,10 +49,7 @@ final class Leases {
     /** Returns the ID for the caller; null if the lease was released because the caller hung up or there are too many. */
     String offer(Call call, CacheEntry policy, CacheLease<RawJson> lease) {
         if (call.hasHungUp() || open.size() >= limit) {
-            call.blocking(() -> {
-                ((ClaimedLease<RawJson>) lease).decline();
-                return null;
-            });
+            decline(call, lease);
             return null;
         }
         String id = UUID.randomUUID().toString();
@@ -61,6 +58,14 @@ final class Leases {
         open.put(id, new Open(call.name(), call.key(), lease, timer));
         memory.reserve(bytesOf(call.key()));
         return id;
+    }
+
+    /** Releases a lease that no caller has received. */
+    static void decline(Call call, CacheLease<RawJson> lease) {
+        call.blocking(() -> {
+            ((ClaimedLease<RawJson>) lease).decline();
+            return null;
+        });
     }
 
     private static long bytesOf(String key) {

@@ -72,7 +72,9 @@ final class BackgroundRevalidation {
         Forwarding.addForwarded(headers, request);
         Revalidation.setConditions(headers, cacheMatch.response());
         cacheContext
-                .callBlocking(() -> cacheContext.responseStore().claimRefresh(cacheRequest, cacheMatch))
+                .askForLease(
+                        cacheRequest.cacheRule(),
+                        () -> cacheContext.responseStore().claimRefresh(cacheRequest, cacheMatch))
                 .compose(fillLease -> fillLease == null
                         ? Future.succeededFuture()
                         : run(request, uri, authority, headers, cacheRequest, cacheMatch, fillLease))

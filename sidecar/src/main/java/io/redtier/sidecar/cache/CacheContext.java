@@ -1,9 +1,9 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.load.Turn;
+import io.redtier.sidecar.http.ProxyWorkers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Clock;
 import java.util.concurrent.Callable;
@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  */
 record CacheContext(
         Vertx vertx,
-        WorkerExecutor workers,
+        ProxyWorkers workers,
+        LeaseRequests leaseRequests,
         ResponseStore responseStore,
         BodyMemoryBudget bodyMemoryBudget,
         Clock clock) {
@@ -28,9 +29,22 @@ record CacheContext(
         return clock.millis();
     }
 
-    /** Runs on a worker thread what may wait for Redis. */
+    /** Reads from Redis on a worker thread, without waiting for writes. The work must not write. */
+    <T> Future<T> read(Callable<T> work) {
+        return workers.reads().executeBlocking(work, false);
+    }
+
+    /** Asks for a lease on a worker thread. A cache that fails without Redis always makes its own attempt. */
+    <T> Future<T> askForLease(CacheRule cacheRule, Callable<T> request) {
+        return callBlocking(
+                cacheRule.failsWithoutRedis()
+                        ? request
+                        : leaseRequests.queued(cacheRule.policy().cluster(), request));
+    }
+
+    /** Writes to Redis on a worker thread. */
     <T> Future<T> callBlocking(Callable<T> work) {
-        return workers.executeBlocking(work, false);
+        return workers.writes().executeBlocking(work, false);
     }
 
     Future<Void> runBlocking(Runnable work) {

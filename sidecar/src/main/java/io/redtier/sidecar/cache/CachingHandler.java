@@ -60,7 +60,7 @@ final class CachingHandler {
         @Override
         public void find() {
             cacheContext
-                    .callBlocking(() -> cacheContext.responseStore().find(cacheRequest))
+                    .read(() -> cacheContext.responseStore().find(cacheRequest))
                     .onSuccess(this::found)
                     .onFailure(this::unavailable);
         }

@@ -160,7 +160,7 @@ final class MissedRequest {
         if (!needed || !redisAnswers) {
             return Future.succeededFuture();
         }
-        return cacheContext.callBlocking(() -> responses.find(cacheRequest)).map(found -> {
+        return cacheContext.read(() -> responses.find(cacheRequest)).map(found -> {
             cacheContext.bodyMemoryBudget().release(found.reservedBytes());
             if (!found.key().equals(cacheMatch.key())
                     || found.isForOthers(cacheRequest)
@@ -185,7 +185,7 @@ final class MissedRequest {
 
     private Future<LeaseAnswer> claim() {
         return cacheContext
-                .callBlocking(() -> responses.claim(cacheRequest, cacheMatch, exclusive))
+                .askForLease(cacheRule, () -> responses.claim(cacheRequest, cacheMatch, exclusive))
                 .map(claimed -> {
                     fillLease = claimed.fillLease();
                     return claimed.answer();

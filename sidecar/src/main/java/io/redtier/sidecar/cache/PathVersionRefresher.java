@@ -49,7 +49,10 @@ final class PathVersionRefresher implements BiConsumer<CacheRule, Known> {
         collected = new IdentityHashMap<>();
         count = 0;
         cacheContext
-                .runBlocking(() -> batch.forEach(cacheContext.responseStore()::refresh))
+                .read(() -> {
+                    batch.forEach(cacheContext.responseStore()::refresh);
+                    return null;
+                })
                 .onComplete(end -> {
                     if (end.failed()) {
                         LOG.debug("could not refresh the versions of paths, so requests read them", end.cause());

@@ -90,7 +90,7 @@ final class Reload {
             fallback.complete();
             return;
         }
-        context.callBlocking(() -> context.responseStore().find(plain)).onComplete(found -> {
+        context.read(() -> context.responseStore().find(plain)).onComplete(found -> {
             if (found.succeeded()) {
                 context.bodyMemoryBudget().release(found.result().reservedBytes());
                 fallback.complete(accept(found.result()) ? found.result() : null);

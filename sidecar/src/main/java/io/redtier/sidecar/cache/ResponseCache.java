@@ -7,8 +7,8 @@ import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.http.ProxyWorkers;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.ProxyInterceptor;
 import java.time.Clock;
@@ -26,6 +26,7 @@ public final class ResponseCache {
     private final CacheRules cacheRules;
     private final BodyMemoryBudget bodyMemoryBudget;
     private final ResponseStore responseStore;
+    private final LeaseRequests leaseRequests = new LeaseRequests(System::nanoTime);
 
     public ResponseCache(CacheRules cacheRules, BodyMemoryBudget bodyMemoryBudget) {
         this.cacheRules = cacheRules;
@@ -44,13 +45,13 @@ public final class ResponseCache {
      */
     public BatchedHandler handler(
             Vertx vertx,
-            WorkerExecutor workers,
+            ProxyWorkers workers,
             LoopCalls redis,
             AppPool app,
             BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
             BiConsumer<HttpServerRequest, Problem> refuse) {
         CacheContext cacheContext =
-                new CacheContext(vertx, workers, responseStore, bodyMemoryBudget, Clock.systemUTC());
+                new CacheContext(vertx, workers, leaseRequests, responseStore, bodyMemoryBudget, Clock.systemUTC());
         BiConsumer<HttpServerRequest, ProxyInterceptor> toApp =
                 (request, cache) -> forward.accept(request, withTags(request, cache));
         CacheResponder cacheResponder = new CacheResponder(

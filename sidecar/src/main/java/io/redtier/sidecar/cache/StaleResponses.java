@@ -30,7 +30,7 @@ record StaleResponses(CacheContext context, CacheRequest request) {
      * null if it has expired or was invalidated meanwhile. Never fails.
      */
     Future<CachedResponse> findFallback(CachedResponse before) {
-        return context.callBlocking(() -> context.responseStore().find(request))
+        return context.read(() -> context.responseStore().find(request))
                 .map(match -> {
                     context.bodyMemoryBudget().release(match.reservedBytes());
                     CachedResponse current = match.usable(request);

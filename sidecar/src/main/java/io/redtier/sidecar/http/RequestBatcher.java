@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class RequestBatcher<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestBatcher.class);
     /** Bounds how long a request waits for the others, and what their results take in memory. */
-    private static final int DEFAULT_MAX_BATCH = 32;
+    public static final int DEFAULT_MAX_BATCH = 32;
 
     private static final int MAX_IN_FLIGHT = 4;
     private static final long MAX_DELAY_MILLIS = 2;
@@ -35,12 +35,16 @@ public final class RequestBatcher<Q, A> {
     /** A small batch waits for further requests no longer than this. */
     private static final long MAX_COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** Requests that have waited this long are a backlog. */
+    private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Vertx vertx;
     private final WorkerExecutor workers;
     private final int maxBatch;
     private final Function<List<Q>, List<A>> work;
     private final BiConsumer<Q, A> then;
     private List<Q> waiting = new ArrayList<>();
+    private int maxBacklogBatch;
     private int inFlight;
     /** Requests in the last batch. */
     private int lastSize;
@@ -64,10 +68,17 @@ public final class RequestBatcher<Q, A> {
     public RequestBatcher(
             Vertx vertx, WorkerExecutor workers, int maxBatch, Function<List<Q>, List<A>> work, BiConsumer<Q, A> then) {
         this.maxBatch = maxBatch;
+        this.maxBacklogBatch = maxBatch;
         this.vertx = vertx;
         this.workers = workers;
         this.work = work;
         this.then = then;
+    }
+
+    /** Sends a backlog in batches of this size, so that the timeouts of many batches do not add up. */
+    public RequestBatcher<Q, A> withBacklogBatches(int size) {
+        maxBacklogBatch = size;
+        return this;
     }
 
     /** Notes that the event loop has received a request, whether or not that request will be sent. */
@@ -112,8 +123,11 @@ public final class RequestBatcher<Q, A> {
             vertx.cancelTimer(timer);
             timer = NO_TIMER;
         }
+        int most = waiting.size() > maxBatch && System.nanoTime() - waitingSince > BACKLOG_NANOS
+                ? maxBacklogBatch
+                : maxBatch;
         while (!waiting.isEmpty() && inFlight < MAX_IN_FLIGHT) {
-            List<Q> batch = new ArrayList<>(waiting.subList(0, Math.min(waiting.size(), maxBatch)));
+            List<Q> batch = new ArrayList<>(waiting.subList(0, Math.min(waiting.size(), most)));
             waiting = new ArrayList<>(waiting.subList(batch.size(), waiting.size()));
             lastSize = batch.size();
             inFlight++;

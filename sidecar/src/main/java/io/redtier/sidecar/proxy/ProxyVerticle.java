@@ -11,6 +11,7 @@ import io.redtier.sidecar.delivery.DeliveryPath;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Http2Windows;
 import io.redtier.sidecar.http.Listeners;
+import io.redtier.sidecar.http.ProxyWorkers;
 import io.redtier.sidecar.internals.RedisSockets;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.redtier.sidecar.ratelimit.ClientAddress;
@@ -20,7 +21,6 @@ import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,7 +42,7 @@ public final class ProxyVerticle extends AbstractVerticle {
     private final SidecarConfig config;
     private final ProxyRateLimiter limiter;
     private final ResponseCache caching;
-    private final WorkerExecutor workers;
+    private final ProxyWorkers workers;
     private final InFlightRequests inFlightRequests;
     private final LoadShedding shedding;
     private final CorsMemory corsMemory;
@@ -56,7 +56,7 @@ public final class ProxyVerticle extends AbstractVerticle {
             SidecarConfig config,
             ProxyRateLimiter limiter,
             ResponseCache caching,
-            WorkerExecutor workers,
+            ProxyWorkers workers,
             InFlightRequests inFlightRequests,
             LoadShedding shedding,
             CorsMemory corsMemory,
@@ -77,7 +77,7 @@ public final class ProxyVerticle extends AbstractVerticle {
 
     @Override
     public void start(Promise<Void> started) {
-        redis = new LoopCalls(new RedisSockets(context, workers));
+        redis = new LoopCalls(new RedisSockets(context, workers.reads()));
         AdmittedRequests admitted = new AdmittedRequests(limiter);
         TicketRefunds refunds = new TicketRefunds(limiter);
         IdleConnections idleConnections = new IdleConnections(UNFINISHED, IDLE);

@@ -1,13 +1,11 @@
 package io.redtier.sidecar.ratelimit;
 
 import io.redtier.runtime.Decision;
-import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.limit.LoopDecisions;
 import io.redtier.runtime.proxy.StartedCheck;
 import io.redtier.runtime.redis.LoopCalls;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +32,12 @@ final class LoopRequests {
          */
         void done(HttpServerRequest request, Decision decision, Object prepared);
 
-        /** @param check has a decision if the request is counted already */
+        /** Takes a request that is not counted yet. */
         void toWorker(HttpServerRequest request, StartedCheck check, Object prepared);
-    }
 
-    private record DecidedCheck(RequestAttributes request, Optional<Decision> decision) implements StartedCheck {}
+        /** Takes an allowed request that the event loop could not prepare. */
+        void toReader(HttpServerRequest request, Decision decision);
+    }
 
     private enum Lookup {
         NOT_STARTED,
@@ -147,7 +146,7 @@ final class LoopRequests {
                 lookUp();
             } else if (lookup == Lookup.ENDED) {
                 exited = true;
-                exit.toWorker(request, new DecidedCheck(check.request(), Optional.of(decision)), null);
+                exit.toReader(request, decision);
             }
         }
     }

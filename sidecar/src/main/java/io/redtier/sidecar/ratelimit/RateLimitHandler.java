@@ -11,11 +11,11 @@ import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Problem;
+import io.redtier.sidecar.http.ProxyWorkers;
 import io.redtier.sidecar.http.RequestBatcher;
 import io.redtier.sidecar.trace.RequestSpans;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
@@ -38,6 +38,9 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
      */
     private static final long UNTHROTTLED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A batch of this size takes milliseconds, unless it waits for Redis. */
+    private static final int MAX_BACKLOG_BATCH = 1024;
+
     private final Vertx vertx;
     private final LoopCalls redis;
     private final ProxyRateLimiter limiter;
@@ -48,13 +51,16 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
     private final RequestSpans spans;
     private final BatchedHandler next;
     private final RequestBatcher<PendingRequest, Outcome> requestBatcher;
+    /** Separate from the decisions, which are writes. */
+    private final RequestBatcher<AllowedRequest, Object> lookups;
+
     private final LoopRequests loopRequests;
     /** {@link System#nanoTime} when a request was last delayed or rejected. */
     private volatile long lastThrottled = System.nanoTime() - UNTHROTTLED_NANOS;
 
     public RateLimitHandler(
             Vertx vertx,
-            WorkerExecutor workers,
+            ProxyWorkers workers,
             LoopCalls redis,
             ProxyRateLimiter limiter,
             AdmittedRequests admitted,
@@ -64,7 +70,14 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
             RequestSpans spans,
             BatchedHandler next) {
         this.vertx = vertx;
-        this.requestBatcher = new RequestBatcher<>(vertx, workers, this::decide, this::fromWorker);
+        this.requestBatcher = new RequestBatcher<>(vertx, workers.decisions(), this::decide, this::fromWorker)
+                .withBacklogBatches(MAX_BACKLOG_BATCH);
+        this.lookups = new RequestBatcher<>(
+                vertx,
+                workers.reads(),
+                allowed -> next.prepare(
+                        allowed.stream().map(AllowedRequest::request).toList()),
+                (allowed, prepared) -> apply(allowed.request(), new Outcome(allowed.decision(), prepared)));
         this.loopRequests = new LoopRequests(redis, next, new LoopExit());
         this.redis = redis;
         this.limiter = limiter;
@@ -98,6 +111,7 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         // Nothing of the body is read before it is clear who gets it.
         request.pause();
         requestBatcher.noteArrival();
+        lookups.noteArrival();
         redis.noteArrival();
         StartedCheck check = limiter.startCheck(attributes);
         Decision decision = check.decision().orElse(null);
@@ -132,13 +146,22 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
         public void toWorker(HttpServerRequest request, StartedCheck check, Object prepared) {
             requestBatcher.send(new PendingRequest(request, check, prepared));
         }
+
+        @Override
+        public void toReader(HttpServerRequest request, Decision decision) {
+            lookups.send(new AllowedRequest(request, decision));
+        }
     }
 
-    /** A decision that was made before the batch may hold permits, so it must survive a failure of the batch. */
     private void fromWorker(PendingRequest pending, Outcome outcome) {
-        Decision earlier = pending.check().decision().orElse(null);
-        apply(pending.request(), outcome == null && earlier != null ? new Outcome(earlier, null) : outcome);
+        if (outcome != null && outcome.prepared() == null && passes(outcome.decision())) {
+            lookups.send(new AllowedRequest(pending.request(), outcome.decision()));
+        } else {
+            apply(pending.request(), outcome);
+        }
     }
+
+    private record AllowedRequest(HttpServerRequest request, Decision decision) {}
 
     /** @param prepared what the next handler has prepared on the event loop, or null */
     private record PendingRequest(HttpServerRequest request, StartedCheck check, Object prepared) {}
@@ -174,6 +197,10 @@ public final class RateLimitHandler implements Handler<HttpServerRequest> {
 
     /** Prepares the selected requests that are not prepared yet. A failure there must not undo the decisions. */
     private void prepare(List<PendingRequest> pending, Object[] prepared, IntPredicate which) {
+        if (pending.size() > RequestBatcher.DEFAULT_MAX_BATCH) {
+            // The responses of a backlog would take too much memory together.
+            return;
+        }
         int[] indices = new int[prepared.length];
         List<HttpServerRequest> requests = new ArrayList<>();
         for (int i = 0; i < prepared.length; i++) {
