@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.objects.ObjectCache;

@@ -9,11 +9,11 @@ import java.util.function.ToLongFunction;
  * Splits bulk operations into batches of one round trip each. A batch is bounded in bytes, so that it fits into a
  * command timeout; how many values that is follows from the sizes seen lately. One per cache; thread-safe.
  */
-final class BatchSizer {
+public final class BatchSizer {
     /** Keys per round trip. */
     static final int MAX_KEYS = 1_000;
     /** Bytes per round trip, unless a single value has more. */
-    static final int MAX_BYTES = 4 << 20;
+    public static final int MAX_BYTES = 4 << 20;
 
     private static final int WEIGHT = 16;
 
@@ -21,21 +21,21 @@ final class BatchSizer {
     private volatile double mean;
 
     /** Values per batch, where a read can stop at a maximum length. */
-    int keys() {
+    public int keys() {
         return (int) Math.max(1, Math.min(MAX_KEYS, MAX_BYTES / (2 * mean + 1)));
     }
 
     /** Values per batch, where each is read as a whole. */
-    int wholeKeys(long longest) {
+    public int wholeKeys(long longest) {
         return mean == 0 ? (int) Math.max(1, Math.min(MAX_KEYS, MAX_BYTES / longest)) : keys();
     }
 
-    void record(long bytes) {
+    public void record(long bytes) {
         record(bytes, 1);
     }
 
     /** Notes the total size of some values. */
-    void record(long bytes, int values) {
+    public void record(long bytes, int values) {
         if (values == 0) {
             return;
         }
@@ -45,12 +45,12 @@ final class BatchSizer {
         mean = before + ((double) bytes / values - before) * weight;
     }
 
-    static <E> List<List<E>> split(Collection<E> all) {
+    public static <E> List<List<E>> split(Collection<E> all) {
         return split(all, one -> 0);
     }
 
     /** @param size what each takes in bytes */
-    static <E> List<List<E>> split(Collection<E> all, ToLongFunction<E> size) {
+    public static <E> List<List<E>> split(Collection<E> all, ToLongFunction<E> size) {
         List<List<E>> batches = new ArrayList<>();
         List<E> batch = List.of();
         long bytes = 0;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /** Counts hits, misses, loads and refreshes of one cache. Thread-safe. */
-final class CacheMeters {
+public final class CacheMeters {
     private static final String CALLS = "redtier.cache.calls";
     private static final String SAVED = "redtier.cache.saved";
     private static final Set<Event> HITS = EnumSet.of(Event.HIT, Event.NEGATIVE_HIT, Event.NEAR_HIT, Event.STALE);
@@ -32,7 +32,7 @@ final class CacheMeters {
     private volatile int lastLoadMillis;
 
     /** @param countsHits false where only the caller can tell whether a found entry is usable */
-    CacheMeters(EntryScope registry, NotCachedReasons reasons, boolean countsHits) {
+    public CacheMeters(EntryScope registry, NotCachedReasons reasons, boolean countsHits) {
         this.cache = registry.name();
         this.registry = registry;
         this.reasons = reasons;
@@ -82,7 +82,7 @@ final class CacheMeters {
     }
 
     /** Events; the name in lower case is the meter's tag {@code result}. */
-    enum Event {
+    public enum Event {
         HIT,
         NEGATIVE_HIT,
         /** From the memory of this process. */
@@ -125,25 +125,25 @@ final class CacheMeters {
         REFRESH_REJECTED
     }
 
-    void count(Event event) {
+    public void count(Event event) {
         if (countsHits || !HITS.contains(event)) {
             count(event, 1);
         }
     }
 
     /** Counts a result that was not cached, and reports the reason. */
-    void notCached(Event event, String reason) {
+    public void notCached(Event event, String reason) {
         count(event);
         report(reason);
     }
 
     /** Logs a problem once, and reports it for the policy's status. */
-    void report(String reason) {
+    public void report(String reason) {
         reasons.add(cache, reason);
     }
 
     /** Counts a load; returns its duration in ms, rounded up. */
-    int loaded(long nanos) {
+    public int loaded(long nanos) {
         count(Event.LOAD);
         loads.record(nanos, TimeUnit.NANOSECONDS);
         lastLoadMillis = (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
@@ -156,11 +156,11 @@ final class CacheMeters {
     }
 
     /** Duration of the last load; 0 before the first. */
-    int lastLoadMillis() {
+    public int lastLoadMillis() {
         return lastLoadMillis;
     }
 
-    void count(Event event, int times) {
+    public void count(Event event, int times) {
         if (event == Event.NEAR_HIT) {
             nearHits.add(times);
             return;

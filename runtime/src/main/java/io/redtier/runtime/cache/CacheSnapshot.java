@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * @param settledAt   ms since 1970; 0 if no TTL is shortened. Until then every stored value expires: the cache moved to
  *                    another key prefix or cluster, and processes that do not know it yet invalidate in the old place
  */
-record CacheSnapshot<T>(
+public record CacheSnapshot<T>(
         ActivePolicy active,
         String name,
         CacheEntry policy,
@@ -77,11 +77,11 @@ record CacheSnapshot<T>(
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshot.class);
     private static final String NOWHERE = "";
 
-    CacheMeters meters() {
+    public CacheMeters meters() {
         return origin.meters();
     }
 
-    CacheStore store(String key) {
+    public CacheStore store(String key) {
         return new CacheStore(
                 redis,
                 origin.orphans(),
@@ -95,17 +95,17 @@ record CacheSnapshot<T>(
     }
 
     /** Returns the same cache for a caller whose values also get these tags. */
-    CacheSnapshot<T> taggedBy(CacheTagger<? super T> tagger) {
+    public CacheSnapshot<T> taggedBy(CacheTagger<? super T> tagger) {
         return view(codec, tagging.and(tagger), expiry);
     }
 
     /** Returns the same cache for a caller whose values get this TTL. */
-    CacheSnapshot<T> withTtl(CacheExpiry<? super T> other) {
+    public CacheSnapshot<T> withTtl(CacheExpiry<? super T> other) {
         return view(codec, tagging, other);
     }
 
     /** Returns the same cache for a caller that has memory for another size after decompression. */
-    CacheSnapshot<T> unpacking(UnpackLimit limit) {
+    public CacheSnapshot<T> unpacking(UnpackLimit limit) {
         return view(codec.unpacking(limit), tagging, expiry);
     }
 
@@ -131,19 +131,19 @@ record CacheSnapshot<T>(
     }
 
     /** Returns what this process knows about invalidations, without a round trip. */
-    CacheVersion version() {
+    public CacheVersion version() {
         return new CacheVersion(generations.current(), tagging.position());
     }
 
     /** As {@link #version}, refreshed if it is too old and Redis is available. */
-    CacheVersion latestVersion() {
+    public CacheVersion latestVersion() {
         CompletableFuture<Long> tagPosition = tagging.latestPosition();
         generations.latest();
         return new CacheVersion(generations.current(), tagPosition.join());
     }
 
     /** Refreshes what a read without a thread must know about invalidations. Fails if the tags cannot be checked. */
-    CompletableFuture<Void> refresh(AsyncOperations operations, CacheEntry.ReadFrom from) {
+    public CompletableFuture<Void> refresh(AsyncOperations operations, CacheEntry.ReadFrom from) {
         CompletableFuture<Void> generation = generations.refresh(operations.calls(), from);
         return tagging.isEnabled()
                 ? CompletableFuture.allOf(generation, tagging.refresh(operations.callbacks()))
@@ -151,11 +151,11 @@ record CacheSnapshot<T>(
     }
 
     /** Reads an entry from the node that the policy names, see {@link Generations#readWith}. */
-    List<byte[]> read(CacheStore store) {
+    public List<byte[]> read(CacheStore store) {
         return read(store, policy.readFrom());
     }
 
-    List<byte[]> read(CacheStore store, CacheEntry.ReadFrom from) {
+    public List<byte[]> read(CacheStore store, CacheEntry.ReadFrom from) {
         CompletableFuture<Void> tags = tagging.refresh();
         List<byte[]> parts = generations.readWith(from, store.valueKey(), store.hash());
         TagLogs.await(tags);
@@ -163,24 +163,24 @@ record CacheSnapshot<T>(
     }
 
     /** Channel of invalidations; empty without a near cache. */
-    String channel() {
+    public String channel() {
         return near == null ? NOWHERE : KeySchema.nearChannel(policy.keyPrefix());
     }
 
-    boolean isHash() {
+    public boolean isHash() {
         return policy.storage().format() == CacheEntry.Storage.Format.Hash;
     }
 
     /** Name of a new lease owner; its first letter distinguishes loaders from writers. */
-    static String newOwner() {
+    public static String newOwner() {
         return "l" + UUID.randomUUID();
     }
 
-    Duration lease() {
+    public Duration lease() {
         return policy.stampedeProtection().lease();
     }
 
-    boolean isExclusive(CacheStore store) {
+    public boolean isExclusive(CacheStore store) {
         // Nobody should wait for a value that will not be stored.
         return policy.overBudget() == null
                 && policy.stampedeProtection().mode() == CacheEntry.StampedeProtection.Mode.Lock
@@ -200,7 +200,7 @@ record CacheSnapshot<T>(
     }
 
     /** Returns whether the primary of an entry has recently refused values. Makes no call to Redis. */
-    boolean isAtReserve(CacheStore store) {
+    public boolean isAtReserve(CacheStore store) {
         return redis.allowance(store.valueKey()).isReached(System.nanoTime()) && reservePercent() > 0;
     }
 
@@ -208,7 +208,7 @@ record CacheSnapshot<T>(
      * Decodes an entry; null if it is absent, stale, invalidated, or unreadable: then it is deleted for a new
      * load.
      */
-    Decoded<T> decode(CacheStore store, List<byte[]> parts) {
+    public Decoded<T> decode(CacheStore store, List<byte[]> parts) {
         return unlessStale(decodeAnyAge(store, parts));
     }
 
@@ -217,7 +217,7 @@ record CacheSnapshot<T>(
     }
 
     /** Returns whether a value is older than {@code staleIfError.freshFor}. */
-    boolean isStale(EntryMetadata metadata) {
+    public boolean isStale(EntryMetadata metadata) {
         return freshMillis(metadata) == 0;
     }
 
@@ -228,7 +228,7 @@ record CacheSnapshot<T>(
     }
 
     /** As {@link #decode}, but also returns a stale value. */
-    Decoded<T> decodeAnyAge(CacheStore store, List<byte[]> parts) {
+    public Decoded<T> decodeAnyAge(CacheStore store, List<byte[]> parts) {
         try {
             return decodeValid(store, parts);
         } catch (IOException e) {
@@ -239,7 +239,7 @@ record CacheSnapshot<T>(
     }
 
     /** As {@link #decode}, but fails for an unreadable entry, and so never calls Redis. */
-    Decoded<T> decodeOrFail(CacheStore store, List<byte[]> parts) throws IOException {
+    public Decoded<T> decodeOrFail(CacheStore store, List<byte[]> parts) throws IOException {
         return unlessStale(decodeValid(store, parts));
     }
 
@@ -263,7 +263,7 @@ record CacheSnapshot<T>(
     }
 
     /** Returns whether an entry in Redis is valid. In a cache with tags, an entry whose tags are unknown is not. */
-    boolean accepts(CacheStore store, EntryMetadata metadata) {
+    public boolean accepts(CacheStore store, EntryMetadata metadata) {
         if (store.outdated() || tagging.isEnabled() == (metadata.tags() == null)) {
             return false;
         }
@@ -276,30 +276,30 @@ record CacheSnapshot<T>(
                 && (metadata.tags() == null || tagging.log().accepts(store.valueKey(), metadata.tags()));
     }
 
-    void failIfConfigured(RedisUnavailableException e) {
+    public void failIfConfigured(RedisUnavailableException e) {
         if (policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail) {
             throw e;
         }
     }
 
     /** Counts a hit in Redis. */
-    Lookup<T> hit(Decoded<T> found) {
+    public Lookup<T> hit(Decoded<T> found) {
         meters().count(found.value() == null ? Event.NEGATIVE_HIT : Event.HIT);
         return lookup(found);
     }
 
     /** Counts a miss that got the value which another caller has stored. */
-    Lookup<T> averted(Decoded<T> found) {
+    public Lookup<T> averted(Decoded<T> found) {
         meters().count(Event.STAMPEDE_AVERTED);
         return hit(found);
     }
 
-    static <V> Lookup<V> lookup(Decoded<V> found) {
+    public static <V> Lookup<V> lookup(Decoded<V> found) {
         return new Lookup<>(found.value(), found.value() == null ? Lookup.Source.NEGATIVE_HIT : Lookup.Source.HIT);
     }
 
     /** A fresh value of the near cache, or null. */
-    NearCache.Entry<T> nearEntry(String key) {
+    public NearCache.Entry<T> nearEntry(String key) {
         return near == null || pending.hides(key) ? null : unlessInvalidated(near.fresh(key, generations.current()));
     }
 
@@ -308,12 +308,12 @@ record CacheSnapshot<T>(
     }
 
     /** Returns whether no known or pending invalidation applies to these tags, which may be null. */
-    boolean isCurrent(EntryTags tags) {
+    public boolean isCurrent(EntryTags tags) {
         return tags == null || (!pending.hidesAny(tags.hashes()) && tagging.isCurrent(tags));
     }
 
     /** As {@link #nearEntry}, counted. Every read begins with this. */
-    Lookup<T> nearHit(String key) {
+    public Lookup<T> nearHit(String key) {
         hotKeys.read(key);
         tap.read(key);
         NearCache.Entry<T> entry = nearEntry(key);
@@ -325,7 +325,7 @@ record CacheSnapshot<T>(
     }
 
     /** A stale value that the policy allows to serve while Redis is unavailable or loads are rejected, counted; or null. */
-    Lookup<T> stale(String key) {
+    public Lookup<T> stale(String key) {
         NearCache.Entry<T> entry = staleEntry(key);
         if (entry == null) {
             return null;
@@ -335,21 +335,21 @@ record CacheSnapshot<T>(
     }
 
     /** As {@link #stale}, not counted. */
-    NearCache.Entry<T> staleEntry(String key) {
+    public NearCache.Entry<T> staleEntry(String key) {
         boolean allowed = near != null && policy.onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.ServeStale;
         return allowed && !pending.hides(key) ? unlessInvalidated(near.stale(key, generations.current())) : null;
     }
 
-    NearCache.Mark mark(String key) {
+    public NearCache.Mark mark(String key) {
         return near == null ? null : near.mark(key);
     }
 
-    boolean hasNear() {
+    public boolean hasNear() {
         return near != null;
     }
 
     /** Puts a value that was just stored into the near cache. */
-    void keepNear(String key, NearCache.Mark mark, EncodedEntry<T> stored) {
+    public void keepNear(String key, NearCache.Mark mark, EncodedEntry<T> stored) {
         if (near != null) {
             near.put(
                     key,
@@ -361,14 +361,14 @@ record CacheSnapshot<T>(
     }
 
     /** Puts a value that was read from Redis into the near cache, see {@link FetchedEntry#keepNear}. */
-    void keepNear(String key, CacheStore store, NearCache.Mark mark, Decoded<T> read) {
+    public void keepNear(String key, CacheStore store, NearCache.Mark mark, Decoded<T> read) {
         if (near != null) {
             FetchedEntry.keepNear(this, List.of(new FetchedEntry<>(key, store, mark, read)));
         }
     }
 
     /** Ends every change of a key. Applies to the whole process: other callers may read the same cache as another type. */
-    void invalidateNear(String key) {
+    public void invalidateNear(String key) {
         tap.invalidated(key);
         if (near != null) {
             near.invalidate(key);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Gives the current {@link CacheSnapshot} of a cache, and updates it with each new policy document. The near cache is
  * kept where the policy allows. Thread-safe.
  */
-final class CacheSnapshots<T> implements SnapshotSource<T> {
+public final class CacheSnapshots<T> implements SnapshotSource<T> {
     private static final Logger LOG = LoggerFactory.getLogger(CacheSnapshots.class);
     /** Within this time all processes have the new policy. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -40,7 +40,7 @@ final class CacheSnapshots<T> implements SnapshotSource<T> {
     private record Membership(
             InvalidationListeners.Place place, InvalidationListener listener, InvalidationListener.Member member) {}
 
-    CacheSnapshots(
+    public CacheSnapshots(
             String name,
             EntryCodec<T> codec,
             PolicyStore policies,

@@ -38,7 +38,7 @@ import java.util.concurrent.Future;
  * @param outdated whether an invalidation was pending before the entry was read, so that its value counts as absent
  * @param staleHead the first bytes of the stale value that the caller reloads; null if there is none
  */
-record CacheStore(
+public record CacheStore(
         RedisConnection redis,
         OrphanedLeases orphans,
         boolean hash,
@@ -48,16 +48,16 @@ record CacheStore(
         TagLog tagLog,
         boolean outdated,
         byte[] staleHead) {
-    static final Script LEASE = Script.load("cache_lease");
-    static final Script STORE = Script.load("memory", "cache_room", "cache_store");
-    static final Script INVALIDATE = Script.load("cache_invalidate");
-    static final Script RELEASE = Script.load("compare_and_delete");
+    public static final Script LEASE = Script.load("cache_lease");
+    public static final Script STORE = Script.load("memory", "cache_room", "cache_store");
+    public static final Script INVALIDATE = Script.load("cache_invalidate");
+    public static final Script RELEASE = Script.load("compare_and_delete");
     static final Script EXPLAIN = Script.load("cache_explain");
     /** Enough of a String to tell a cached absence: metadata, JSON null, and whether more follows. */
     private static final long HEAD_LENGTH = EntryMetadata.LENGTH + 5;
 
-    static final Script REFRESH = Script.load("cache_refresh");
-    static final Script JOIN = Script.load("cache_join");
+    public static final Script REFRESH = Script.load("cache_refresh");
+    public static final Script JOIN = Script.load("cache_join");
     private static final Script HASH_SIZE = Script.load("cache_hash_size");
     private static final Script HOLD = Script.load("cache_hold");
     static final Script WRITTEN = Script.load("memory", "cache_room", "cache_written");
@@ -66,7 +66,7 @@ record CacheStore(
     private static final String NOBODY = "";
 
     /** Returns this entry for a caller that needs the lease to replace a stale value. */
-    CacheStore reloading(List<byte[]> stale) {
+    public CacheStore reloading(List<byte[]> stale) {
         byte[] head = stale.get(TaggedFormat.headIndex(stale));
         return new CacheStore(
                 redis,
@@ -80,7 +80,7 @@ record CacheStore(
                 Arrays.copyOf(head, Math.min(head.length, EntryMetadata.LENGTH)));
     }
 
-    boolean reloads() {
+    public boolean reloads() {
         return staleHead != null;
     }
 
@@ -95,12 +95,12 @@ record CacheStore(
     }
 
     /** @param generation values of an earlier one count as absent */
-    LeaseReply takeLease(String owner, Duration lease, boolean exclusive, long generation) {
+    public LeaseReply takeLease(String owner, Duration lease, boolean exclusive, long generation) {
         return LeaseReply.of(eval(LEASE, leaseCall(owner, lease, exclusive, generation, Long.MAX_VALUE)));
     }
 
     /** @param longest a value that is longer is not given */
-    ScriptBatch.Call leaseCall(String owner, Duration lease, boolean exclusive, long generation, long longest) {
+    public ScriptBatch.Call leaseCall(String owner, Duration lease, boolean exclusive, long generation, long longest) {
         List<byte[]> arguments = new ArrayList<>(List.of(
                 bytes(owner),
                 bytes(lease.toMillis()),
@@ -117,29 +117,29 @@ record CacheStore(
     /**
      * Takes the lease for a refresh, if the value has at most {@code leftMillis} to live and nobody else refreshes it.
      */
-    boolean takeLeaseToRefresh(String owner, Duration lease, long leftMillis) {
+    public boolean takeLeaseToRefresh(String owner, Duration lease, long leftMillis) {
         return isOne(eval(REFRESH, refreshCall(owner, lease, leftMillis)));
     }
 
-    ScriptBatch.Call refreshCall(String owner, Duration lease, long leftMillis) {
+    public ScriptBatch.Call refreshCall(String owner, Duration lease, long leftMillis) {
         return call(bytes(owner), bytes(lease.toMillis()), bytes(leftMillis));
     }
 
     /** Takes a lease that excludes nobody, or joins that of another load. Returns its owner; empty while the origin is written. */
-    byte[] joinLease(String owner, Duration lease) {
+    public byte[] joinLease(String owner, Duration lease) {
         return (byte[]) eval(JOIN, joinCall(owner, lease));
     }
 
-    ScriptBatch.Call joinCall(String owner, Duration lease) {
+    public ScriptBatch.Call joinCall(String owner, Duration lease) {
         return call(bytes(owner), bytes(lease.toMillis()));
     }
 
     /** Deletes the value, since the load found nothing to store, if the lease is still held. */
-    boolean removeUnderLease(String owner) {
+    public boolean removeUnderLease(String owner) {
         return isOne(eval(STORE, removeCall(owner)));
     }
 
-    ScriptBatch.Call removeCall(String owner) {
+    public ScriptBatch.Call removeCall(String owner) {
         // A stale value must also be removed by a load that has outlasted its lease.
         return withoutValue(reloads() ? NOBODY : owner);
     }
@@ -161,23 +161,23 @@ record CacheStore(
         return KeySchema.leaseKey(valueKey);
     }
 
-    ScriptCall renewCall(String owner, Duration lease) {
+    public ScriptCall renewCall(String owner, Duration lease) {
         return new ScriptCall(RENEW, List.of(leaseKey()), List.of(bytes(owner), bytes(lease.toMillis())), null);
     }
 
-    void releaseLease(String owner) {
+    public void releaseLease(String owner) {
         eval(RELEASE, releaseCall(owner));
     }
 
     /** Releases a load's lease in the background, as soon as Redis is available. */
-    void releaseLater(String owner) {
+    public void releaseLater(String owner) {
         // A shared lease makes nobody wait, and other loads may still store under it.
         if (!owner.equals(NOBODY) && !isShared(owner)) {
             releaseLater(RELEASE, bytes(owner));
         }
     }
 
-    static boolean isShared(String owner) {
+    public static boolean isShared(String owner) {
         return owner.startsWith("ls");
     }
 
@@ -186,7 +186,7 @@ record CacheStore(
     }
 
     /** Handles the failure of a call that takes or ends a lease. The first argument of such a script is the owner. */
-    void failed(Script script, ScriptBatch.Call call, Throwable failure) {
+    public void failed(Script script, ScriptBatch.Call call, Throwable failure) {
         // Without a cause, calls were suspended and nothing was sent.
         boolean mayBeGranted = (script.equals(LEASE) || script.equals(REFRESH)) && failure.getCause() != null;
         if ((mayBeGranted && orphans.hasRoomForUnconfirmed()) || script.equals(STORE) || script.equals(RELEASE)) {
@@ -196,21 +196,21 @@ record CacheStore(
         }
     }
 
-    ScriptBatch.Call releaseCall(String owner) {
+    public ScriptBatch.Call releaseCall(String owner) {
         return new ScriptBatch.Call(List.of(leaseKey()), List.of(bytes(owner)));
     }
 
     /** As {@link #invalidate}, and waits through a switchover. */
-    void invalidatePatiently() {
+    public void invalidatePatiently() {
         ScriptBatch.Call call = invalidateCall();
         redis.eval(INVALIDATE, call.keys(), call.args(), Repeat.PATIENT);
     }
 
-    void invalidate() {
+    public void invalidate() {
         eval(INVALIDATE, invalidateCall());
     }
 
-    ScriptBatch.Call invalidateCall() {
+    public ScriptBatch.Call invalidateCall() {
         return invalidateCall(valueKey, channel, message);
     }
 
@@ -226,16 +226,16 @@ record CacheStore(
      * @param leaseMillis the same of the lease
      * @param head        what the value starts with
      */
-    record EntryInfo(long ttlMillis, long leaseMillis, byte[] head) {}
+    public record EntryInfo(long ttlMillis, long leaseMillis, byte[] head) {}
 
-    EntryInfo explain() {
+    public EntryInfo explain() {
         // Tags are at the end of a value.
         List<?> reply = (List<?>) eval(EXPLAIN, tagLog == null ? explainCall() : call(bytes(Integer.MAX_VALUE)));
         return new EntryInfo((Long) reply.get(0), (Long) reply.get(1), (byte[]) reply.get(2));
     }
 
     /** Returns in how many bytes the value is stored; 0 if there is none. */
-    long size() {
+    public long size() {
         return hash
                 ? (Long) redis.eval(HASH_SIZE, List.of(valueKey), List.of(), Repeat.READ)
                 : PipelinedCalls.length(redis, valueKey);
@@ -251,7 +251,7 @@ record CacheStore(
      * @param goesOn whether this has begun before: the value is removed only if others could have stored one since
      * @param needsRoom whether a full Redis rejects the call, and keeps the value
      */
-    ScriptCall blockLoadsCall(String writer, Duration lease, boolean goesOn, boolean needsRoom) {
+    public ScriptCall blockLoadsCall(String writer, Duration lease, boolean goesOn, boolean needsRoom) {
         List<byte[]> arguments = List.of(
                 bytes(writer),
                 bytes(lease.toMillis()),
@@ -263,7 +263,7 @@ record CacheStore(
     }
 
     /** Allows loads again, and caches nothing. */
-    void unblockLoads(String writer) {
+    public void unblockLoads(String writer) {
         eval(WRITTEN, withoutValue(writer));
     }
 
@@ -272,7 +272,7 @@ record CacheStore(
     }
 
     /** Calls a script for a caller that holds no thread. */
-    CompletableFuture<Object> eval(AsyncCalls calls, Script script, ScriptBatch.Call call) {
+    public CompletableFuture<Object> eval(AsyncCalls calls, Script script, ScriptBatch.Call call) {
         CompletableFuture<Object> reply =
                 calls.eval(redis, new ScriptCall(script, call.keys(), call.args(), null), Repeat.SAFE);
         Future<?> unused = reply.exceptionally(failure -> {
@@ -282,7 +282,7 @@ record CacheStore(
         return reply;
     }
 
-    Object eval(Script script, ScriptBatch.Call call) {
+    public Object eval(Script script, ScriptBatch.Call call) {
         try {
             return redis.eval(script, call.keys(), call.args(), Repeat.SAFE);
         } catch (RedisUnavailableException e) {

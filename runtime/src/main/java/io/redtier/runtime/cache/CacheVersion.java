@@ -6,4 +6,4 @@ package io.redtier.runtime.cache;
  * @param generation  of the cache, see {@link Generations}
  * @param tagPosition in the tag log; 0 in a cache without tags
  */
-record CacheVersion(long generation, long tagPosition) {}
+public record CacheVersion(long generation, long tagPosition) {}

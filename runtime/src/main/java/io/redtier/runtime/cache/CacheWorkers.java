@@ -28,6 +28,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,7 +50,6 @@ public final class CacheWorkers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWorkers.class);
 
     private final PolicyStore policies;
-
     private final AppContext app;
     private final NotCachedReasons notCached;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -115,7 +115,7 @@ public final class CacheWorkers implements AutoCloseable {
         unpackLimit = limit;
     }
 
-    UnpackLimit unpackLimit() {
+    public UnpackLimit unpackLimit() {
         return unpackLimit;
     }
 
@@ -160,13 +160,17 @@ public final class CacheWorkers implements AutoCloseable {
         return orphans;
     }
 
-    NotCachedReasons notCached() {
+    public AppContext app() {
+        return app;
+    }
+
+    public NotCachedReasons notCached() {
         return notCached;
     }
 
-    /** Returns a refresher whose loads run in the background, and are rejected while too many wait. */
-    Refresher newRefresher() {
-        return new Refresher(app.on(loaders), app);
+    /** Runs refreshes in the background, and rejects them while too many wait. */
+    public Executor refreshes() {
+        return app.on(loaders);
     }
 
     /** Extends the leases of writers. */
@@ -175,7 +179,7 @@ public final class CacheWorkers implements AutoCloseable {
     }
 
     /** Runs a warm-up in its own thread, with the caller's context. Skips it if the context cannot be applied. */
-    CompletableFuture<WarmUp> start(String name, Callable<WarmUp> task) {
+    public CompletableFuture<WarmUp> start(String name, Callable<WarmUp> task) {
         CompletableFuture<WarmUp> result = new CompletableFuture<>();
         CapturedContext context = app.captureForWarmUp();
         Runnable work = () -> {

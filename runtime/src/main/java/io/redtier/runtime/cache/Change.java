@@ -20,11 +20,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param renewal null unless the target is a version
  */
-record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewal renewal) {
+public record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewal renewal) {
     private static final Logger LOG = LoggerFactory.getLogger(Change.class);
     private static final long MAX_WAIT_SECONDS = 15;
 
-    enum Kind {
+    public enum Kind {
         INVALIDATION,
         /** The cache may hold the only copy of the previous value, so a failure deletes nothing. */
         PUT,
@@ -32,20 +32,20 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
         PUT_AFTER_WRITE
     }
 
-    static Change invalidation(CacheSnapshot<?> snapshot, String key) {
+    public static Change invalidation(CacheSnapshot<?> snapshot, String key) {
         return of(snapshot, Kind.INVALIDATION, List.of(key));
     }
 
     /** A framework puts what a method has written to the origin. */
-    static Change put(CacheSnapshot<?> snapshot, String key) {
+    public static Change put(CacheSnapshot<?> snapshot, String key) {
         return of(snapshot, snapshot.codec() instanceof LabeledCodec ? Kind.PUT_AFTER_WRITE : Kind.PUT, List.of(key));
     }
 
-    static Change purge(CacheSnapshot<?> snapshot) {
+    public static Change purge(CacheSnapshot<?> snapshot) {
         return new Change(snapshot, Kind.INVALIDATION, List.of(Target.ALL), null);
     }
 
-    static Change of(CacheSnapshot<?> snapshot, Kind kind, List<String> keys) {
+    public static Change of(CacheSnapshot<?> snapshot, Kind kind, List<String> keys) {
         return new Change(snapshot, kind, Target.keys(keys), null);
     }
 
@@ -54,7 +54,7 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
      *
      * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
      */
-    boolean run(Runnable call) {
+    public boolean run(Runnable call) {
         PendingSet.Attempt attempt = begin();
         return end(attempt, () -> {
             if (kind == Kind.INVALIDATION) {
@@ -71,7 +71,7 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     }
 
     /** As {@link #run}, but returns false with {@code onRedisFailure: Fail} too. */
-    boolean tryRun(Runnable call) {
+    public boolean tryRun(Runnable call) {
         try {
             return run(call);
         } catch (RedisUnavailableException e) {
@@ -81,7 +81,7 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     }
 
     /** As {@link #run}, without blocking. */
-    <R> CompletableFuture<Boolean> runAsync(Supplier<CompletableFuture<R>> call) {
+    public <R> CompletableFuture<Boolean> runAsync(Supplier<CompletableFuture<R>> call) {
         PendingSet.Attempt attempt = begin();
         // A copy, because a cancellation would otherwise skip the end.
         return ready(attempt)
@@ -91,7 +91,7 @@ record Change(CacheSnapshot<?> snapshot, Kind kind, List<Target> targets, Renewa
     }
 
     /** An asynchronous put never ends if all callback threads wait here, or if the library is closed. */
-    void awaitEarlierPuts() {
+    public void awaitEarlierPuts() {
         CompletableFuture<Void> ready = snapshot.pending().puts().ended(targets);
         if (!ready.isDone()
                 && !ready.thenApply(ended -> true)

@@ -9,7 +9,7 @@ import java.time.Duration;
  * Decides when a value is refreshed before it expires: refresh-ahead and probabilistic early expiration. Pure
  * functions.
  */
-final class EarlyRefresh {
+public final class EarlyRefresh {
     private static final int LOAD_BITS = 20;
     private static final int MAX_LOAD_MILLIS = (1 << LOAD_BITS) - 1;
     private static final int MAX_STEPS = (1 << (Integer.SIZE - 1 - LOAD_BITS)) - 1;
@@ -24,7 +24,7 @@ final class EarlyRefresh {
     }
 
     /** Whether values are refreshed now. Over budget, a refresh would delete the value without storing the new one. */
-    static boolean isActive(CacheEntry policy) {
+    public static boolean isActive(CacheEntry policy) {
         return isWanted(policy) && policy.overBudget() == null;
     }
 
@@ -42,12 +42,12 @@ final class EarlyRefresh {
     }
 
     /** Returns the duration of the load from a stamp. */
-    static int loadMillis(int timing) {
+    public static int loadMillis(int timing) {
         return timing < 0 ? ~timing & MAX_LOAD_MILLIS : timing;
     }
 
     /** Returns the threshold of refresh-ahead for the value of a stamp. The policy must have a threshold. */
-    static long thresholdMillis(CacheEntry policy, int timing) {
+    public static long thresholdMillis(CacheEntry policy, int timing) {
         long threshold = policy.refreshAhead().threshold().toMillis();
         return timing < 0 ? (long) (threshold * Math.pow(2, -(~timing >>> LOAD_BITS) / STEPS_PER_HALVING)) : threshold;
     }
@@ -60,7 +60,7 @@ final class EarlyRefresh {
      * @param timing     how long a load takes in ms, or the result of {@link #timing}
      * @param random     above 0 and at most 1
      */
-    static long leftMillis(CacheEntry policy, int timing, double random) {
+    public static long leftMillis(CacheEntry policy, int timing, double random) {
         long left = policy.strategy() == Strategy.RefreshAhead ? thresholdMillis(policy, timing) : -1;
         StampedeProtection protection = policy.stampedeProtection();
         if (protection.mode() != StampedeProtection.Mode.Probabilistic) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Decides whether a cache stores a value and for how long, and encodes the value with its metadata. */
-final class EntryEncoder {
+public final class EntryEncoder {
     private static final Duration MIN_TTL = Duration.ofMillis(1);
 
     private EntryEncoder() {}
@@ -28,7 +28,7 @@ final class EntryEncoder {
      * @param loadMillis duration of the load
      * @throws IllegalArgumentException if it cannot be written as JSON
      */
-    static <T> EncodedEntry<T> encode(
+    public static <T> EncodedEntry<T> encode(
             CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis) {
         return isUnwanted(cache, value) ? null : encode(cache, key, value, version, loadMillis, ttl(cache, value));
     }
@@ -45,7 +45,7 @@ final class EntryEncoder {
     }
 
     /** Encodes the result of a loader; null if it is not to be stored. No value makes the read fail. */
-    static <T> EncodedEntry<T> encodeLoaded(
+    public static <T> EncodedEntry<T> encodeLoaded(
             CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration atMost) {
         EncodedEntry<T> encoded = tryEncode(cache, key, value, version, loadMillis, atMost);
         RecordedStores.loaded(cache, key, encoded, loadMillis, atMost);
@@ -67,7 +67,7 @@ final class EntryEncoder {
     }
 
     /** As {@link #encode(CacheSnapshot, String, Object, CacheVersion, int)}, with a limit instead of the policy's TTL. */
-    static <T> EncodedEntry<T> encode(
+    public static <T> EncodedEntry<T> encode(
             CacheSnapshot<T> cache, String key, T value, CacheVersion version, int loadMillis, Duration limit) {
         if (cache.policy().suspended()) {
             return null;

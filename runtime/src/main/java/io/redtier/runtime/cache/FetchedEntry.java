@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param mark of the near cache before the read
  */
-record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decoded<T> value) {
+public record FetchedEntry<T>(String key, CacheStore store, NearCache.Mark mark, Decoded<T> value) {
     private static final Logger LOG = LoggerFactory.getLogger(FetchedEntry.class);
 
     /**
      * Puts entries into the near cache, none for longer than it lives in Redis. Entries that were stored by a policy
      * without a near cache do not say when they expire: Redis is asked.
      */
-    static <T> void keepNear(CacheSnapshot<T> snapshot, List<FetchedEntry<T>> fetched) {
+    public static <T> void keepNear(CacheSnapshot<T> snapshot, List<FetchedEntry<T>> fetched) {
         NearCache<T> near = snapshot.near();
         if (near == null || fetched.isEmpty()) {
             return;

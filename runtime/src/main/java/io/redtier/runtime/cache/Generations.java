@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * of them. This is a local copy of the number in Redis: a copy older than {@link #MAX_AGE} is refreshed by the next
  * read, in the same round trip, and a value of a later generation updates it, too. Thread-safe.
  */
-final class Generations {
+public final class Generations {
     /** Longest time that a process serves values after another invalidated the whole cache. */
     static final Duration MAX_AGE = Duration.ofSeconds(1);
 
@@ -76,7 +76,7 @@ final class Generations {
     }
 
     /** The last known generation, without a round trip. */
-    long current() {
+    public long current() {
         return current.get();
     }
 
@@ -106,7 +106,7 @@ final class Generations {
     }
 
     /** Makes the next read refresh the local copy, however young it is: a change may have been missed. */
-    void expire() {
+    public void expire() {
         doubtedAt = System.nanoTime();
     }
 
@@ -122,7 +122,7 @@ final class Generations {
     }
 
     /** As {@link PipelinedCalls#readStarts}, together with the generation if the local copy is too old. */
-    List<Object> readStartsWith(ReadFrom from, List<String> valueKeys, int longest) {
+    public List<Object> readStartsWith(ReadFrom from, List<String> valueKeys, int longest) {
         if (!isAged()) {
             return PipelinedCalls.readStarts(redis, from, valueKeys, longest);
         }
@@ -138,7 +138,7 @@ final class Generations {
     }
 
     /** The generation, refreshed if the local copy is too old and Redis is available. */
-    long latest() {
+    public long latest() {
         if (isAged()) {
             try {
                 fetch();
@@ -150,7 +150,7 @@ final class Generations {
     }
 
     /** Refreshes the local copy, and fails if Redis is unavailable. */
-    void fetch() {
+    public void fetch() {
         long before = System.nanoTime();
         update(redis.get(key), before);
     }
@@ -176,13 +176,13 @@ final class Generations {
      * @param channel of invalidations; empty: none
      * @param message start of the message; the generation follows
      */
-    void next(Duration ttl, String channel, String message) {
+    public void next(Duration ttl, String channel, String message) {
         kept = ttl.multipliedBy(2).plus(LONGEST_LOAD);
         observe((Long) redis.eval(publishCall(channel, message), Repeat.SAFE));
     }
 
     /** As {@link #next(Duration, String, String)}, for callers that hold no thread. */
-    CompletableFuture<Void> next(AsyncCalls calls, Duration ttl, String channel, String message) {
+    public CompletableFuture<Void> next(AsyncCalls calls, Duration ttl, String channel, String message) {
         kept = ttl.multipliedBy(2).plus(LONGEST_LOAD);
         return calls.eval(redis, publishCall(channel, message), Repeat.SAFE)
                 .thenAccept(generation -> observe((Long) generation));
@@ -201,7 +201,7 @@ final class Generations {
     }
 
     /** Returns whether the local copy is too old for a read. */
-    boolean isAged() {
+    public boolean isAged() {
         long checked = checkedAt;
         return checked - doubtedAt < 0 || System.nanoTime() - checked >= MAX_AGE.toNanos();
     }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Listens for invalidations by other processes and applies them to the near caches of one key prefix. Resubscribes
  * whenever the subscription ends. Holds one connection. Thread-safe.
  */
-final class InvalidationListener implements Subscription.Listener, AutoCloseable {
+public final class InvalidationListener implements Subscription.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidationListener.class);
     private static final char KEY = ':';
     private static final char GENERATION = '!';
@@ -48,7 +48,7 @@ final class InvalidationListener implements Subscription.Listener, AutoCloseable
     }
 
     /** Start of the message that invalidates a whole cache; the new generation follows. */
-    static String generationMessage(String cache) {
+    public static String generationMessage(String cache) {
         return cache + GENERATION;
     }
 

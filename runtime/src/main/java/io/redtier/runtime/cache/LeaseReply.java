@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
  * @param parts the value, if it has been stored meanwhile and is not too long; else empty
  * @param answer null if there is a value
  */
-record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
+public record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
 
     /** See {@code cache_lease.lua}. */
     @SuppressWarnings("unchecked")
-    static LeaseReply of(Object reply) {
+    public static LeaseReply of(Object reply) {
         List<?> list = (List<?>) reply;
         return switch (Math.toIntExact((Long) list.get(0))) {
             case 0 ->
@@ -34,7 +34,7 @@ record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
         return new LeaseAnswer.Held(owner.startsWith("l") ? owner : null, TimeUnit.MILLISECONDS.toNanos(millisLeft));
     }
 
-    boolean granted() {
+    public boolean granted() {
         return answer instanceof LeaseAnswer.Granted;
     }
 }

@@ -7,7 +7,7 @@ import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Turn;
 
 /** The way from a cache to its loaders, which exists with or without a policy. Thread-safe. */
-record Origin(String cache, CacheLoads loads, CacheMeters meters, OrphanedLeases orphans) {
+public record Origin(String cache, CacheLoads loads, CacheMeters meters, OrphanedLeases orphans) {
 
     static Origin of(String cache, CacheWorkers workers, CacheMeters meters) {
         CacheLoads loads = workers.loads(cache);
@@ -22,7 +22,7 @@ record Origin(String cache, CacheLoads loads, CacheMeters meters, OrphanedLeases
      * @return null if the caller needs a load of its own
      * @throws RuntimeException the rejection, or the failure of the shared load
      */
-    <T> Lookup<T> outcome(CacheSnapshot<T> snapshot, String key, Turn turn) {
+    public <T> Lookup<T> outcome(CacheSnapshot<T> snapshot, String key, Turn turn) {
         if (turn instanceof Turn.Shared shared) {
             return SharedValue.copy(snapshot, shared);
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /** Describes loaded and written values to a recording. While nothing is recorded, each method only checks a flag. */
-final class RecordedStores {
+public final class RecordedStores {
     /** What Redis needs for each key besides its name and its value, as {@code MEMORY USAGE} counts it. */
     private static final int KEY_OVERHEAD = 44;
 
@@ -46,7 +46,7 @@ final class RecordedStores {
     }
 
     /** Call this after the change, which is recorded as an invalidation. {@code encoded} may be null. */
-    static <T> void written(CacheSnapshot<T> cache, String key, EncodedEntry<T> encoded) {
+    public static <T> void written(CacheSnapshot<T> cache, String key, EncodedEntry<T> encoded) {
         if (cache.tap().isRecording() && encoded != null && !(encoded.value().value() instanceof CacheSteps.Marker)) {
             cache.tap().stored(key, Kind.WRITE, () -> describe(cache, key, encoded, 0, null));
         }

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** A loaded value in its stored form, from which each caller that shares the load gets its own copy. Thread-safe. */
-final class SharedValue {
+public final class SharedValue {
 
     private static final Storage WHOLE = new Storage(Storage.Format.Json, Long.MAX_VALUE, null);
 
@@ -29,7 +29,7 @@ final class SharedValue {
     }
 
     /** Returns null if a copy would differ from the value, if its TTL says that it is for one use, or if its load lacked the caller's context. */
-    static <T> Turn.Shared of(CacheSnapshot<T> snapshot, String key, T value, boolean cached) {
+    public static <T> Turn.Shared of(CacheSnapshot<T> snapshot, String key, T value, boolean cached) {
         if (CapturedContext.isLost() || EntryEncoder.expiresImmediately(snapshot, key, value)) {
             return null;
         }

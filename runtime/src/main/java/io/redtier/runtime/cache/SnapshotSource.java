@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Gives the current {@link CacheSnapshot} of a cache, or of a view with other settings. Thread-safe. */
-interface SnapshotSource<T> {
+public interface SnapshotSource<T> {
     /** Returns the cache under the current document; null if it has no such cache. */
     CacheSnapshot<T> current();
 

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stores a value or a marker for a caller of {@link PolicySteps}. Each put returns whether the value is stored.
+ * Stores a value or a marker for a caller of {@code PolicySteps}. Each put returns whether the value is stored.
  *
  * @param kept replaces the policy's TTL
  */
-record StepWrite<T>(String key, T value, Duration kept) {
+public record StepWrite<T>(String key, T value, Duration kept) {
     /** Stores a value that was loaded under a version of the cache. */
-    boolean put(CacheSnapshot<T> snapshot, CacheVersion version) {
+    public boolean put(CacheSnapshot<T> snapshot, CacheVersion version) {
         return put(snapshot, version, Kind.LOADED_PUT);
     }
 
@@ -28,7 +28,7 @@ record StepWrite<T>(String key, T value, Duration kept) {
     }
 
     /** Stores a current value. A {@link VersionMarker} is an invalidation, and is renewed later if this call fails. */
-    boolean put(CacheSnapshot<T> snapshot, SnapshotSource<T> later) {
+    public boolean put(CacheSnapshot<T> snapshot, SnapshotSource<T> later) {
         if (!(value instanceof VersionMarker<?> marker)) {
             return snapshot.pending().puts().run(key, () -> put(snapshot, snapshot.latestVersion(), Kind.PUT));
         }
@@ -37,8 +37,8 @@ record StepWrite<T>(String key, T value, Duration kept) {
         return store(snapshot, snapshot.latestVersion(), Kind.PUT, change);
     }
 
-    /** See {@link PolicySteps#overwrite}. */
-    static <T> boolean overwrite(CacheSnapshot<T> snapshot, String key, T value) {
+    /** See {@code PolicySteps.overwrite}. */
+    public static <T> boolean overwrite(CacheSnapshot<T> snapshot, String key, T value) {
         KeyLength.check("cache", snapshot.name(), key);
         return snapshot.pending().puts().run(key, () -> storePatiently(snapshot, key, value));
     }

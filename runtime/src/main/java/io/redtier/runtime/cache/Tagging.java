@@ -18,11 +18,11 @@ import java.util.concurrent.Executor;
  * @param log    of invalidated tags; null if the cache has no tags
  * @param tagger of the caller's view; null if the caller adds no tags
  */
-record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
+public record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** @throws IllegalArgumentException if a tag is invalid, or there are too many */
-    static CacheTagger<Object> fixed(String... tags) {
+    public static CacheTagger<Object> fixed(String... tags) {
         List<String> fixed = Arrays.asList(tags.clone());
         TagNames.checkForValue(fixed);
         return (key, value) -> fixed;
@@ -39,7 +39,7 @@ record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
         return all;
     }
 
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return log != null;
     }
 
@@ -48,12 +48,12 @@ record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
     }
 
     /** See {@link TagLog#latestPosition}. */
-    CompletableFuture<Long> latestPosition() {
+    public CompletableFuture<Long> latestPosition() {
         return log == null ? CompletableFuture.completedFuture(0L) : log.latestPosition();
     }
 
     /** Starts to refresh the log if it is too old, so that the caller can read a value in the same round trip. */
-    CompletableFuture<Void> refresh() {
+    public CompletableFuture<Void> refresh() {
         return log == null ? DONE : log.refresh();
     }
 
@@ -64,7 +64,7 @@ record Tagging<T>(TagLog log, CacheTagger<? super T> tagger) {
     }
 
     /** @throws io.redtier.runtime.RedisUnavailableException if the log is too old and cannot be refreshed */
-    void awaitRefresh() {
+    public void awaitRefresh() {
         TagLogs.await(refresh());
     }
 

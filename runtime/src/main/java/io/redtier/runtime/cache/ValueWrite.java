@@ -10,15 +10,15 @@ import io.redtier.runtime.redis.AsyncCalls;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
-import io.redtier.runtime.redis.StoreAllowance;
-import io.redtier.runtime.redis.StoreAllowance.Action;
+import io.redtier.runtime.redis.cluster.StoreAllowance;
+import io.redtier.runtime.redis.cluster.StoreAllowance.Action;
 import io.redtier.runtime.redis.script.Script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** One call that stores a value if Redis has room for it. Every cached value is written through this class. */
-final class ValueWrite {
+public final class ValueWrite {
     /** What Redis needs for a key, a String or a part of a Hash, besides its bytes. */
     private static final long OVERHEAD = 64;
 
@@ -37,7 +37,7 @@ final class ValueWrite {
     private final int reservePercent;
     private volatile boolean atMaxmemory;
 
-    enum Kind {
+    public enum Kind {
         /** May be the only copy of its value. Also removes the previous value from all near caches. */
         PUT,
         /** A put of a load's result, under another key than that of its lease. */
@@ -51,7 +51,7 @@ final class ValueWrite {
         IF_ABSENT
     }
 
-    enum Outcome {
+    public enum Outcome {
         STORED,
         /** Another call has come first. */
         LEASE_LOST,
@@ -59,7 +59,7 @@ final class ValueWrite {
     }
 
     /** @param owner of the lease; empty to store regardless of leases */
-    ValueWrite(CacheSnapshot<?> cache, CacheStore store, Kind kind, String owner, EncodedEntry<?> encoded) {
+    public ValueWrite(CacheSnapshot<?> cache, CacheStore store, Kind kind, String owner, EncodedEntry<?> encoded) {
         this.cache = cache;
         this.store = store;
         this.kind = kind;
@@ -75,12 +75,12 @@ final class ValueWrite {
     }
 
     /** Returns the write of an explicit put. */
-    static ValueWrite put(CacheSnapshot<?> cache, String key, EncodedEntry<?> encoded) {
+    public static ValueWrite put(CacheSnapshot<?> cache, String key, EncodedEntry<?> encoded) {
         return new ValueWrite(cache, cache.store(key), Kind.PUT, "", encoded);
     }
 
     /** Returns whether a call has failed because Redis is at {@code maxmemory}. */
-    static boolean isOutOfMemory(RedisUnavailableException failure) {
+    public static boolean isOutOfMemory(RedisUnavailableException failure) {
         return failure.getCause() != null
                 && String.valueOf(failure.getCause().getMessage()).contains("OOM command");
     }
@@ -101,12 +101,12 @@ final class ValueWrite {
         return size;
     }
 
-    boolean checksReserve() {
+    public boolean checksReserve() {
         return ticket.action() == Action.CHECK;
     }
 
     /** Returns this write as plain commands; null if it needs the script. */
-    EntryWrites.Entry plain() {
+    public EntryWrites.Entry plain() {
         return kind == Kind.PUT
                         && ticket.action() == Action.STORE
                         && !store.hash()
@@ -115,7 +115,7 @@ final class ValueWrite {
                 : null;
     }
 
-    ScriptBatch.Call call() {
+    public ScriptBatch.Call call() {
         List<byte[]> arguments = new ArrayList<>(5 + encoded.parts().size());
         arguments.add(bytes(owner));
         arguments.add(bytes(encoded.ttl().toMillis()));
@@ -157,11 +157,11 @@ final class ValueWrite {
         };
     }
 
-    Outcome run() {
+    public Outcome run() {
         return outcome(store.eval(script(), call()));
     }
 
-    CompletableFuture<Outcome> run(AsyncCalls calls) {
+    public CompletableFuture<Outcome> run(AsyncCalls calls) {
         return store.eval(calls, script(), call()).thenApply(this::outcome);
     }
 
@@ -171,7 +171,7 @@ final class ValueWrite {
     }
 
     /** Takes the reply to {@link #call}, and counts a refusal. */
-    Outcome outcome(Object reply) {
+    public Outcome outcome(Object reply) {
         Outcome outcome = read(reply);
         if (outcome == Outcome.NO_MEMORY && !invalidates()) {
             cache.meters().count(CacheMeters.Event.NO_MEMORY);

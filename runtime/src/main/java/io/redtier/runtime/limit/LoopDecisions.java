@@ -5,7 +5,7 @@ import io.redtier.runtime.limit.LimitCall.Mode;
 import io.redtier.runtime.policy.ActivePolicy;
 import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.proxy.StartedCheck;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.redtier.runtime.objects;
 
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.LabeledCache;
 import io.redtier.runtime.cache.format.LabeledEntry;
+import io.redtier.runtime.cache.handle.LabeledCache;
 import io.redtier.runtime.json.NotWholeException;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.key.UnstableKeyException;

@@ -3,7 +3,7 @@ package io.redtier.runtime.objects;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redtier.runtime.Time;
-import io.redtier.runtime.cache.LabeledCache;
+import io.redtier.runtime.cache.handle.LabeledCache;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.graph.AllowedClasses;
 import io.redtier.runtime.graph.ObjectGraphs;

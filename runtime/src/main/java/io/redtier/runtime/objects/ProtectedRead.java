@@ -1,8 +1,8 @@
 package io.redtier.runtime.objects;
 
 import io.redtier.runtime.Lookup;
-import io.redtier.runtime.cache.SplitCall;
-import io.redtier.runtime.cache.SplitLoad;
+import io.redtier.runtime.cache.fill.SplitCall;
+import io.redtier.runtime.cache.fill.SplitLoad;
 import io.redtier.runtime.cache.format.LabeledEntry;
 import io.redtier.runtime.key.CacheKey;
 import io.redtier.runtime.load.Load;

@@ -3,6 +3,8 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.dispatch.BulkCall;
+import io.redtier.runtime.redis.dispatch.CallSizes;
 import io.redtier.runtime.redis.flow.RoundTripTime;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis;
 
+import io.redtier.runtime.redis.dispatch.CallSizes;
 import io.redtier.runtime.redis.flow.RoundTripTime;
 import java.time.Duration;
 import java.util.EnumMap;

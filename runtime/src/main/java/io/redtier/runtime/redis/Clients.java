@@ -1,6 +1,9 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
+import io.redtier.runtime.redis.cluster.ClusterExecutor;
+import io.redtier.runtime.redis.cluster.ClusterNodes;
+import io.redtier.runtime.redis.dispatch.PooledExecutor;
 import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.runtime.redis.settings.Binding;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -30,7 +33,7 @@ import redis.clients.jedis.providers.ClusterConnectionProvider;
 import redis.clients.jedis.providers.ConnectionProvider;
 
 /** Builds Jedis clients for standalone, Sentinel and Cluster mode, and for replicas. */
-final class Clients {
+public final class Clients {
     private static final int SILENT_TIMEOUTS = 60;
 
     private Clients() {}
@@ -190,12 +193,12 @@ final class Clients {
     }
 
     /**
-     * What a {@link LoopConnection} needs to connect to a node.
+     * What a {@code LoopConnection} needs to connect to a node.
      *
      * @param tls       null without TLS
      * @param handshake the first commands; the connection is usable unless one fails that does not start with CLIENT
      */
-    record Endpoint(InetSocketAddress address, SSLEngine tls, List<List<String>> handshake) {}
+    public record Endpoint(InetSocketAddress address, SSLEngine tls, List<List<String>> handshake) {}
 
     /** Resolves the address of a node, and reads the current credentials and certificates. */
     static Endpoint endpoint(ClusterEntry cluster, ConnectionSettings settings, HostAndPort node) throws IOException {

@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
+import io.redtier.runtime.redis.cluster.ClusterNodes;
 import io.redtier.runtime.redis.health.NodeHealth;
 import io.redtier.runtime.redis.reconnect.Outage;
 import java.util.List;

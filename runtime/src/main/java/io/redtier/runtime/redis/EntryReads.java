@@ -2,6 +2,7 @@ package io.redtier.runtime.redis;
 
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.dispatch.BulkCall;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.ArrayList;

@@ -12,9 +12,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * Closes the idle connections of a pool, and pings each once halfway to that time. The pool's own test would also ping connections
  * that are in regular use, and a caller would open another connection meanwhile. Thread-safe.
  */
-record IdleEviction(Duration maxIdle) implements EvictionPolicy<Connection> {
+public record IdleEviction(Duration maxIdle) implements EvictionPolicy<Connection> {
     /** As long as possible, because TLS handshakes cost Redis CPU time, but the connections of a burst close within a minute. */
-    static final Duration MAX_IDLE = Duration.ofSeconds(40);
+    public static final Duration MAX_IDLE = Duration.ofSeconds(40);
 
     private static final int CHECKS = 8;
 

@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.redis.Clients.Endpoint;
+import io.redtier.runtime.redis.cluster.ClusterNodes;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.HashSlots;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -12,10 +13,10 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Gives {@link LoopCalls} the topology, the credentials and the health of one {@link RedisConnection}, and reports the
+ * Gives {@code LoopCalls} the topology, the credentials and the health of one {@link RedisConnection}, and reports the
  * outcomes of its round trips to the same circuit breakers as all other calls. Only {@link #endpoint} blocks. Thread-safe.
  */
-final class LoopRoutes {
+public final class LoopRoutes {
     private final ClusterEntry entry;
     private final ConnectionSettings settings;
     private final Supplier<Primaries> primaries;
@@ -27,7 +28,7 @@ final class LoopRoutes {
      * A primary, as one client knows it. After the {@link ClientSupervisor} has replaced the client, the same address may
      * lead to another server, so it is another route.
      */
-    record Route(Primaries client, HostAndPort address) {
+    public record Route(Primaries client, HostAndPort address) {
         // The generated methods use method handles, which are not always inlined in the deep stack of a request.
         @Override
         @SuppressWarnings("ReferenceEquality")
@@ -57,7 +58,7 @@ final class LoopRoutes {
     }
 
     /** Returns the primary of a key, or null if it is unknown or in doubt for such calls. Paused writes leave reads their route. */
-    Route find(String key, boolean read) {
+    public Route find(String key, boolean read) {
         Primaries client = primaries.get();
         if (client == null || !settings.sharing() || !calls.isTrusted(read)) {
             return null;
@@ -71,26 +72,26 @@ final class LoopRoutes {
 
     /** Returns whether {@link #find} can still return a route. */
     @SuppressWarnings("ReferenceEquality")
-    boolean isCurrent(Route route) {
+    public boolean isCurrent(Route route) {
         return route.client() == primaries.get() && route.client().all().get().contains(route.address());
     }
 
     /** Returns whether only calls of one slot may be merged. */
-    boolean hasSlots() {
+    public boolean hasSlots() {
         return clustered || entry.sharded();
     }
 
-    long timeoutNanos() {
+    public long timeoutNanos() {
         return settings.commandTimeout().toNanos();
     }
 
     /** Resolves the address, and reads the current credentials and certificates. Blocks. */
-    Endpoint endpoint(Route route) throws IOException {
+    public Endpoint endpoint(Route route) throws IOException {
         return Clients.endpoint(entry, settings, route.address());
     }
 
     /** @param started {@link System#nanoTime} before the round trip */
-    void succeeded(Route route, long started) {
+    public void succeeded(Route route, long started) {
         calls.succeeded(started);
         if (clustered && isCurrent(route)) {
             nodes.health(route.address().toString()).succeeded(started);
@@ -98,7 +99,7 @@ final class LoopRoutes {
     }
 
     /** Reports a round trip whose connection has failed. That says nothing about the successor of its route. */
-    void failed(Route route, Failure failure, long started, boolean read) {
+    public void failed(Route route, Failure failure, long started, boolean read) {
         if (!isCurrent(route)) {
             return;
         }
@@ -110,7 +111,7 @@ final class LoopRoutes {
     }
 
     /** Counts an error, and returns the exception for the callers. */
-    RedisUnavailableException unavailable(JedisException cause) {
+    public RedisUnavailableException unavailable(JedisException cause) {
         return calls.unavailable(cause.getMessage(), cause);
     }
 }

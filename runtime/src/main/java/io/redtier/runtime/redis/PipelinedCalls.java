@@ -3,6 +3,7 @@ package io.redtier.runtime.redis;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.dispatch.BulkCall;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,7 @@ public final class PipelinedCalls {
     }
 
     /** @param routed whether Jedis needs the slot of the key, whose computation costs as much as all the rest */
-    static CommandObject<Object> readStart(String key, int longest, boolean routed) {
+    public static CommandObject<Object> readStart(String key, int longest, boolean routed) {
         CommandArguments arguments = new CommandArguments(Command.GETRANGE);
         byte[] name = key.getBytes(StandardCharsets.UTF_8);
         if (routed) {
@@ -87,7 +88,7 @@ public final class PipelinedCalls {
         return redis.call(client -> client.strlen(key.getBytes(StandardCharsets.UTF_8)), Repeat.READ);
     }
 
-    static Object string(Object reply) {
+    public static Object string(Object reply) {
         if (reply instanceof RedisUnavailableException e) {
             // Other types count as absent.
             return Failure.of(e).reply().startsWith("WRONGTYPE") ? null : e;

@@ -6,6 +6,10 @@ import io.redtier.runtime.contract.ZoneHint;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.UnusableNode;
+import io.redtier.runtime.redis.cluster.ClusterNodes;
+import io.redtier.runtime.redis.cluster.StoreAllowance;
+import io.redtier.runtime.redis.dispatch.AwaitedCall;
+import io.redtier.runtime.redis.dispatch.PipelineWrite;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.health.NodeHealth;
@@ -107,7 +111,7 @@ public final class RedisConnection implements AutoCloseable {
         return queues;
     }
 
-    LoopRoutes loopRoutes() {
+    public LoopRoutes loopRoutes() {
         return loopRoutes;
     }
 
@@ -324,7 +328,7 @@ public final class RedisConnection implements AutoCloseable {
     }
 
     /** Makes a call, without waiting through an outage. */
-    <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
+    public <T> T call(Function<UnifiedJedis, T> command, Repeat repeat) {
         return current().calls.call(command, repeat);
     }
 

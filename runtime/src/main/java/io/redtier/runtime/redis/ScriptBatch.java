@@ -1,6 +1,7 @@
 package io.redtier.runtime.redis;
 
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.dispatch.BulkCall;
 import io.redtier.runtime.redis.script.Script;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.redtier.runtime.objects;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redtier.runtime.cache.ClaimedLease;
+import io.redtier.runtime.cache.fill.ClaimedLease;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.testing.AgedValues;

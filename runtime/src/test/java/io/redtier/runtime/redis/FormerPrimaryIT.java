@@ -3,6 +3,8 @@ package io.redtier.runtime.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.redis.dispatch.NodeCalls;
+import io.redtier.runtime.redis.dispatch.Traffic;
 import io.redtier.runtime.redis.health.CallFailedException;
 import io.redtier.runtime.redis.health.Failure.Delivery;
 import io.redtier.runtime.redis.settings.ConnectionSettings;

@@ -4,6 +4,7 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redtier.runtime.redis.dispatch.BorrowedConnection;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.FilterInputStream;
 import java.io.IOException;

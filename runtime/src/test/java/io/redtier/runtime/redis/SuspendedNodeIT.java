@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.redtier.runtime.redis.cluster.ClusterNodes;
 import io.redtier.runtime.redis.health.CallFailedException;
 import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.health.NodeHealth;

@@ -2,8 +2,8 @@ package io.redtier.sidecar.api;
 
 import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.cache.ClaimedLease;
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.fill.ClaimedLease;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.proxy.CacheLease;

@@ -1,7 +1,7 @@
 package io.redtier.sidecar.api;
 
 import io.redtier.runtime.RawJson;
-import io.redtier.runtime.cache.ClaimedLease;
+import io.redtier.runtime.cache.fill.ClaimedLease;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.sidecar.memory.MemoryBudget;

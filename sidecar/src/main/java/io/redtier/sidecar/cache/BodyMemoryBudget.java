@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.cache.PolicySteps;
 import io.redtier.runtime.cache.format.UnpackLimit;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import java.util.concurrent.atomic.AtomicLong;

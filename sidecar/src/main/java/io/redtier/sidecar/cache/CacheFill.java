@@ -232,7 +232,8 @@ final class CacheFill implements CacheInterceptor {
                         }
                         return Future.succeededFuture();
                     }
-                    return end(new Outcome.Value<>(Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion)));
+                    return end(new Outcome.Value<>(
+                            Revalidation.response(status, headers, bytes, requestTime, cacheControl, pathVersion)));
                 });
         bodyRecorder.expect(body.length());
         if (CacheResponder.isGone(request)) {
@@ -303,7 +304,10 @@ final class CacheFill implements CacheInterceptor {
 
     /** The failure of one user is not passed to others. */
     private void failed(int status) {
-        end(privateFailure || !cacheRequest.credentials().isNone() ? new Outcome.Abandoned<>() : new Outcome.Failed<>(new AppFailure(status)));
+        end(
+                privateFailure || !cacheRequest.credentials().isNone()
+                        ? new Outcome.Abandoned<>()
+                        : new Outcome.Failed<>(new AppFailure(status)));
     }
 
     /** Only the first call counts: after a failure, the proxy passes its own 502 through the interceptors. */

@@ -2,7 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CredentialHeaders;
 import io.redtier.httprules.cache.KeyQuery;
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.LimitEntry;

@@ -2,7 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.proxy.CacheSteps.Read;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.LeaseAnswer;

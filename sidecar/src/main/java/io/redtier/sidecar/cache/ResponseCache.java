@@ -2,7 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.httprules.cache.CacheAction;
 import io.redtier.httprules.request.Requests;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.BatchedHandler;

@@ -1,6 +1,6 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.load.Fill;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Outcome;
@@ -23,7 +23,13 @@ final class ResponseFill extends Fill<CachedResponse> {
     /** Whether the request counts as a bypass, unless its response turns out to be cacheable. */
     private final boolean passes;
 
-    ResponseFill(Load load, CacheContext cacheContext, CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, boolean passes) {
+    ResponseFill(
+            Load load,
+            CacheContext cacheContext,
+            CacheRequest cacheRequest,
+            CacheMatch cacheMatch,
+            FillLease fillLease,
+            boolean passes) {
         super(load);
         this.cacheContext = cacheContext;
         this.cacheRequest = cacheRequest;
@@ -51,7 +57,10 @@ final class ResponseFill extends Fill<CachedResponse> {
     private CompletionStage<Boolean> send(Outcome<CachedResponse> outcome) {
         return fillLease == null
                 ? CompletableFuture.completedFuture(false)
-                : cacheContext.callBlocking(() -> endLease(outcome)).otherwise(false).toCompletionStage();
+                : cacheContext
+                        .callBlocking(() -> endLease(outcome))
+                        .otherwise(false)
+                        .toCompletionStage();
     }
 
     @Override

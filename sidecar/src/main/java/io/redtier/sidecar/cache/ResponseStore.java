@@ -3,7 +3,7 @@ package io.redtier.sidecar.cache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.PolicySteps;
+import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps.Found;

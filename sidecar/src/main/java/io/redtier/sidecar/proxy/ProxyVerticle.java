@@ -2,7 +2,7 @@ package io.redtier.sidecar.proxy;
 
 import io.redtier.runtime.policy.UntrustedProxies;
 import io.redtier.runtime.proxy.ProxyRateLimiter;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.cache.ResponseCache;
 import io.redtier.sidecar.config.SidecarConfig;
 import io.redtier.sidecar.cors.CorsHeaders;

@@ -3,7 +3,7 @@ package io.redtier.sidecar.ratelimit;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.limit.LoopDecisions;
 import io.redtier.runtime.proxy.StartedCheck;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.vertx.core.http.HttpServerRequest;
 import org.slf4j.Logger;

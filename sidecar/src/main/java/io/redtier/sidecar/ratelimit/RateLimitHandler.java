@@ -6,7 +6,7 @@ import io.redtier.runtime.RateLimitHeaders;
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.proxy.StartedCheck;
-import io.redtier.runtime.redis.LoopCalls;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.cors.CorsHeaders;
 import io.redtier.sidecar.http.BatchedHandler;
 import io.redtier.sidecar.http.Forwarding;
