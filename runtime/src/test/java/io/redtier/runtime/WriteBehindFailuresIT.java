@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -83,21 +84,21 @@ class WriteBehindFailuresIT {
                 }
                 batch.changes().forEach(change -> written.add(change.value()));
             })) {
-                for (int i = 1; i <= 3; i++) {
-                    int dead = i;
-                    products.put("42", "refused " + i);
-                    eventually().until(() -> changes.stats().dead(), actual -> actual == dead);
+                List<String> ids = new ArrayList<>();
+                for (String value : List.of("refused 1", "refused 2", "refused 3")) {
+                    products.put("42", value);
+                    List<WriteBehind.DeadChange<String>> dead = eventually()
+                            .until(
+                                    () -> changes.dead(10),
+                                    letters -> letters.stream().anyMatch(letter -> value.equals(letter.value())));
+                    assertThat(dead).hasSize(1);
+                    ids.add(dead.get(0).id());
                 }
                 refusing.set(false);
-                List<WriteBehind.DeadChange<String>> dead = changes.dead(10);
-                assertThat(dead)
-                        .extracting(WriteBehind.DeadChange::value)
-                        .first()
-                        .isEqualTo("refused 3");
-                assertThat(changes.requeue(dead.get(2).id())).isTrue();
-                assertThat(changes.requeue(dead.get(0).id())).isTrue();
+                assertThat(changes.requeue(ids.get(0))).isFalse();
+                assertThat(changes.requeue(ids.get(2))).isTrue();
                 eventually().until(() -> written, List.of("refused 3")::equals);
-                assertThat(changes.requeue(dead.get(1).id())).isTrue();
+                assertThat(changes.requeue(ids.get(1))).isFalse();
                 products.put("43", "last");
                 eventually().until(() -> written, actual -> actual.contains("last"));
                 assertThat(written).containsExactly("refused 3", "last");

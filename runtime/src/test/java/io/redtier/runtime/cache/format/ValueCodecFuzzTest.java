@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * As a stored String, and as a Hash with one name or value per line, the input is decoded or fails with the documented
@@ -56,7 +57,7 @@ class ValueCodecFuzzTest {
         for (Storage.Format format : Storage.Format.values()) {
             if (format == Storage.Format.Json || value == null || fitsHash(JSON.readTree(input))) {
                 Decoded<RawJson> copy = RAW.decode(RAW.encode(value, STAMP, new Storage(format, 1 << 20, 64L)));
-                assertThat(tokens(requireNonNull(requireNonNull(copy).value()))).isEqualTo(expected);
+                assertThat(tokens(requireNonNull(copy).value())).isEqualTo(expected);
                 assertThat(copy.metadata()).isEqualTo(STAMP);
             }
         }
@@ -74,7 +75,7 @@ class ValueCodecFuzzTest {
         return parts.subList(0, parts.size() / 2 * 2);
     }
 
-    private static List<String> tokens(RawJson value) throws IOException {
+    private static List<String> tokens(@Nullable RawJson value) throws IOException {
         List<String> tokens = new ArrayList<>();
         if (value != null) {
             try (JsonParser parser = JSON.createParser(value.toBytes())) {
