@@ -17,6 +17,7 @@ public final class OutageLog {
     private final String subject;
     private final LongSupplier clock;
     private final Map<String, OutageLog> parts = new ConcurrentHashMap<>();
+    private boolean failing;
     private boolean reported;
     private long since;
     private long lastReport;
@@ -47,6 +48,10 @@ public final class OutageLog {
 
     public synchronized void failed(String reason) {
         long now = clock.getAsLong();
+        if (!failing) {
+            failing = true;
+            since = now;
+        }
         if (now - lastReport < (reported ? REMINDER_NANOS : QUIET_NANOS)) {
             return;
         }
@@ -56,12 +61,12 @@ public final class OutageLog {
             LOG.warn("{} is still unavailable after {} s, retrying: {}", subject, seconds, reason);
         } else {
             reported = true;
-            since = now;
             LOG.warn("{} is unavailable, retrying: {}", subject, reason);
         }
     }
 
     public synchronized void recovered() {
+        failing = false;
         if (reported) {
             reported = false;
             lastReconnect = clock.getAsLong();

@@ -58,6 +58,17 @@ class OutageLogTest {
     }
 
     @Test
+    void anOutageThatIsReportedLateCountsFromItsFirstFailure() {
+        log.failed("refused");
+        log.recovered();
+        seconds = 12;
+        eachSecondUntil(25, () -> log.failed("timeout"));
+        log.recovered();
+
+        assertThat(messages()).last().isEqualTo("sessions is available again after 13 s");
+    }
+
+    @Test
     void logsThreeReconnectsPerMinute() {
         eachSecondUntil(60, log::reconnected);
 
