@@ -240,6 +240,7 @@ final class ClientSupervisor implements AutoCloseable {
             Client working = method.apply(reconnect);
             if (working == client) {
                 report(() -> state.kept(System.nanoTime()));
+                log.recovered();
             } else {
                 install(working);
             }
