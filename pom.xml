@@ -121,6 +121,7 @@
     <envoy-api.version>1.0.49</envoy-api.version>
     <kubernetes-client-proto.version>27.0.1</kubernetes-client-proto.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <tomcat-embed.version>11.0.30</tomcat-embed.version>
     <assertj.version>3.27.7</assertj.version>
     <embedded-postgres.version>2.2.2</embedded-postgres.version>
     <embedded-postgres-binaries.version>16.15.0</embedded-postgres-binaries.version>

@@ -59,6 +59,10 @@
     <!-- Takes less of the event loop's time than Java's own transport, which is used where there is none for a machine. -->
     <dependency>
       <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
@@ -127,6 +131,13 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- One of the servers of RealServerBurstsIT. -->
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>${tomcat-embed.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Holds the local API to docs/openapi.yaml. -->
