@@ -43,6 +43,8 @@ class ShopIT {
             .withApplicationRoot(app -> app.addClasses(Shop.class, ShopResource.class)
                     .addAsResource("shop-policies.json", "redtier/policies.json"))
             .overrideConfigKey("quarkus.cache.type", "redtier")
+            .overrideConfigKey("quarkus.http.cors.enabled", "true")
+            .overrideConfigKey("quarkus.http.cors.origins", "https://shop.example")
             .overrideConfigKey("redtier.command-timeout", "10s")
             .overrideConfigKey("redtier.filter.trusted-proxies", "127.0.0.0/8");
 
@@ -195,9 +197,11 @@ class ShopIT {
                         .header("Retry-After", nullValue());
             }
             given().header("X-User-Id", path)
+                    .header("Origin", "https://shop.example")
                     .get(path)
                     .then()
                     .statusCode(429)
+                    .header("Access-Control-Allow-Origin", "https://shop.example")
                     .contentType("application/problem+json")
                     .header("RateLimit", startsWith("\"per-user\";r=0"))
                     .header("Retry-After", matchesPattern("[1-9]\\d*"))

@@ -39,6 +39,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
     private final List<Network> proxies;
     private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
+    private final AppCors cors;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
@@ -47,7 +48,9 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
             List<Network> proxies,
             UntrustedProxies untrusted,
             ProbeEndpoints probes,
+            AppCors cors,
             int order) {
+        this.cors = cors;
         this.limiter = limiter.withPermits();
         this.proxies = proxies;
         this.untrusted = untrusted;
@@ -65,6 +68,7 @@ final class RateLimitFilter extends OncePerRequestFilter implements Ordered {
             throws ServletException, IOException {
         Decision decision = limiter.check(probes.exempt(read(request).attributes(proxies, untrusted)));
         if (!decision.allowed()) {
+            cors.apply(request, response);
             send(response, Refusal.of(decision, request.getContentType()));
             return;
         }

@@ -6,6 +6,7 @@ import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierProperties;
 import io.redtier.spring.http.ApplicationHandlers;
 import io.redtier.spring.http.ProbeEndpoints;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,13 +26,15 @@ public class RedtierWebAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty(name = "redtier.filter.enabled", matchIfMissing = true)
-    RateLimitFilter redtierRateLimitFilter(Redtier redtier, RedtierProperties properties, Environment environment) {
+    RateLimitFilter redtierRateLimitFilter(
+            Redtier redtier, RedtierProperties properties, Environment environment, BeanFactory beans) {
         RedtierProperties.Filter filter = properties.filter();
         return new RateLimitFilter(
                 redtier.internals().limiter(),
                 filter.trustedProxies().stream().map(Network::parse).toList(),
                 redtier.internals().untrustedProxies(),
                 ProbeEndpoints.ofServlet(environment),
+                new AppCors(beans),
                 filter.order());
     }
 

@@ -38,6 +38,7 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
     private final List<Network> proxies;
     private final UntrustedProxies untrusted;
     private final ProbeEndpoints probes;
+    private final AppCors cors;
     private final int order;
 
     /** @param proxies whose X-Forwarded-For is believed */
@@ -47,7 +48,9 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
             List<Network> proxies,
             UntrustedProxies untrusted,
             ProbeEndpoints probes,
+            AppCors cors,
             int order) {
+        this.cors = cors;
         this.limiter = limiter.withPermits();
         this.costHeaders = costHeaders;
         this.proxies = proxies;
@@ -111,11 +114,11 @@ final class RateLimitWebFilter implements WebFilter, Ordered {
         }
     }
 
-    private static Mono<Void> answer(ServerWebExchange exchange, WebFilterChain chain, Decision decision) {
+    private Mono<Void> answer(ServerWebExchange exchange, WebFilterChain chain, Decision decision) {
         if (!decision.allowed()) {
-            return RefusalHandler.send(
-                    exchange,
-                    Refusal.of(decision, exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)));
+            Refusal refusal =
+                    Refusal.of(decision, exchange.getRequest().getHeaders().getFirst(HttpHeaders.CONTENT_TYPE));
+            return cors.apply(exchange).then(Mono.defer(() -> RefusalHandler.send(exchange, refusal)));
         }
         exchange.getAttributes().put(Decision.class.getName(), decision);
         RateLimitHeaders.of(decision).forEach(exchange.getResponse().getHeaders()::set);

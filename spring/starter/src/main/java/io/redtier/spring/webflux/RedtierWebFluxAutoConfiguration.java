@@ -6,6 +6,7 @@ import io.redtier.spring.RedtierAutoConfiguration;
 import io.redtier.spring.RedtierProperties;
 import io.redtier.spring.http.ApplicationHandlers;
 import io.redtier.spring.http.ProbeEndpoints;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -26,7 +27,7 @@ public class RedtierWebFluxAutoConfiguration {
     @Bean
     @ConditionalOnProperty(name = "redtier.filter.enabled", matchIfMissing = true)
     RateLimitWebFilter redtierRateLimitWebFilter(
-            Redtier redtier, RedtierProperties properties, Environment environment) {
+            Redtier redtier, RedtierProperties properties, Environment environment, BeanFactory beans) {
         RedtierProperties.Filter filter = properties.filter();
         return new RateLimitWebFilter(
                 redtier.asyncLimiter(),
@@ -34,6 +35,7 @@ public class RedtierWebFluxAutoConfiguration {
                 filter.trustedProxies().stream().map(Network::parse).toList(),
                 redtier.internals().untrustedProxies(),
                 ProbeEndpoints.ofWebFlux(environment),
+                new AppCors(beans),
                 filter.order());
     }
 
