@@ -6,7 +6,7 @@
 --      of a value to give, 7 only in a cache with tags: values from an earlier position of the tag log count as absent
 -- Reply {1, value} value found, a Hash as a list of fields and values | {2} the caller rebuilds | {0, owner, ms left} another
 --       caller rebuilds or writes, whose value is to be waited for | {3} the origin is being written: the caller may load, and
---       not store | {4} value found, but it is longer
+--       not store | {4, bytes} value found, but it is longer
 -- Safe to repeat: an owner that asks again still has its lease.
 local hash = string.sub(ARGV[4], 1, 1) == 'h'
 -- The type may be followed by the first bytes of a stale value, which then counts as absent.
@@ -38,7 +38,7 @@ if type(head) == 'string' and not (stale and string.sub(head, 1, #stale) == stal
       end
     end
     if length > tonumber(ARGV[6]) then
-      return {4}
+      return {4, length}
     end
     return {1, value}
   end

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.contract.KeySchema;
 import io.redtier.sidecar.api.ApiLimits;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.memory.MemoryBudget.Priority;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
 
 /** Reads large values that a Java app has compressed, through a process with the image's memory that exits if its heap is full. */
 @Timeout(300)
@@ -52,6 +54,9 @@ class CompressedValuesMemoryIT {
                "strings": {PLACE, "storage": {"compressAbove": 1024}},
                "hashes": {PLACE, "storage": {"compressAbove": 1024, "format": "Hash"}},
                "plain": {PLACE, "storage": {"maxValueSize": "32Mi", "format": "Hash"}},
+               "lowered": {PLACE, "storage": {"maxValueSize": "1Mi"}, "staleIfError": {"freshFor": "1s"},
+                           "stampedeProtection": {"lease": "1m", "maxWait": "1m"}},
+               "lowered-hash": {PLACE, "storage": {"maxValueSize": "1Mi", "format": "Hash"}},
                "near": {PLACE, "storage": {"compressAbove": 1024}, "nearCache": {"maxEntries": 100000, "ttl": "5m"}},
                "pages": {PLACE, "storage": {"compressAbove": 1024}, "http": {"paths": ["/**"]}},
                "stale": {PLACE, "storage": {"compressAbove": 1024},
@@ -175,6 +180,77 @@ class CompressedValuesMemoryIT {
 
         assertThat(read("plain/keys/" + put("plain", "large", value(24))).statusCode())
                 .isEqualTo(413);
+    }
+
+    @Test
+    void aValueThatAnEarlierPolicyAllowedIsMeasuredToo() {
+        enlarge("lowered", put("lowered", "old", RawJson.parse("1")));
+        enlarge("lowered-hash", put("lowered-hash", "old", RawJson.parse("{\"a\":1}")));
+
+        for (String path : List.of("lowered/keys/old", "lowered/keys/old?lease=false", "lowered-hash/keys/old")) {
+            assertThat(read(path).statusCode()).as(path).isEqualTo(413);
+        }
+    }
+
+    @Test
+    void aValueThatAppearsWhileACallerWaitsIsMeasuredToo() {
+        enlarge("lowered", put("lowered", "model", RawJson.parse("1")));
+        try (Jedis jedis = redis.connect()) {
+            String model = storedKey(jedis, "lowered", "model");
+            String awaited = model.replace("model", "awaited");
+            // A loaded machine can make the sidecar give up on Redis.
+            HttpResponse<String> response = patiently()
+                    .until(
+                            () -> {
+                                jedis.del(awaited);
+                                jedis.set(KeySchema.leaseKey(awaited), "l-of-a-java-app", new SetParams().ex(60));
+                                long asked = scriptCalls(jedis);
+                                CompletableFuture<HttpResponse<String>> waiter = CompletableFuture.supplyAsync(
+                                        () -> call("GET", "lowered/keys/awaited"), task -> new Thread(task).start());
+                                patiently().until(() -> scriptCalls(jedis) > asked + 2 || waiter.isDone());
+                                jedis.copy(model, awaited, true);
+                                return waiter.join();
+                            },
+                            answer -> !answer.body().equals("{\"status\":\"bypass\"}"));
+
+            assertThat(response.statusCode()).as("%.300s", response.body()).isEqualTo(413);
+        }
+    }
+
+    @Test
+    void aValueThatReplacesAStaleOneDuringAFailedLoadIsMeasuredToo() {
+        put("lowered", "replaced", RawJson.parse("1"));
+        patiently().until(() -> read("lowered/keys/replaced?lease=false").body(), body -> body.contains("miss"));
+        String lease = new JsonObject(read("lowered/keys/replaced").body()).getString("lease");
+
+        enlarge("lowered", "replaced");
+
+        assertThat(call("DELETE", "lowered/keys/replaced/leases/" + lease + "?failed=true")
+                        .statusCode())
+                .isEqualTo(413);
+    }
+
+    /** Makes a stored value larger than the sidecar can hold. */
+    private static void enlarge(String cache, String key) {
+        try (Jedis jedis = redis.connect()) {
+            String stored = storedKey(jedis, cache, key);
+            if (cache.endsWith("hash")) {
+                jedis.hset(stored, "b", "1".repeat(32 << 20));
+            } else {
+                jedis.append(stored, " ".repeat(32 << 20));
+            }
+        }
+    }
+
+    private static String storedKey(Jedis jedis, String cache, String key) {
+        return jedis.keys("app:" + cache + ":*" + key + "*").stream()
+                .min(Comparator.comparingInt(String::length))
+                .orElseThrow();
+    }
+
+    private static long scriptCalls(Jedis jedis) {
+        Matcher calls = Pattern.compile("cmdstat_evalsha:calls=(\\d+)").matcher(jedis.info("commandstats"));
+        return calls.find() ? Long.parseLong(calls.group(1)) : 0;
     }
 
     @Slow

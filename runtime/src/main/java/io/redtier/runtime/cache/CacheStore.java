@@ -58,7 +58,7 @@ public record CacheStore(
 
     public static final Script REFRESH = Script.load("cache_refresh");
     public static final Script JOIN = Script.load("cache_join");
-    private static final Script HASH_SIZE = Script.load("cache_hash_size");
+    private static final Script SIZE = Script.load("cache_size");
     private static final Script HOLD = Script.load("cache_hold");
     static final Script WRITTEN = Script.load("memory", "cache_room", "cache_written");
     private static final Script UNBLOCK = Script.load("cache_unblock");
@@ -95,8 +95,8 @@ public record CacheStore(
     }
 
     /** @param generation values of an earlier one count as absent */
-    public LeaseReply takeLease(String owner, Duration lease, boolean exclusive, long generation) {
-        return LeaseReply.of(eval(LEASE, leaseCall(owner, lease, exclusive, generation, Long.MAX_VALUE)));
+    public LeaseReply takeLease(String owner, Duration lease, boolean exclusive, long generation, long longest) {
+        return LeaseReply.of(eval(LEASE, leaseCall(owner, lease, exclusive, generation, longest)));
     }
 
     /** @param longest a value that is longer is not given */
@@ -237,8 +237,14 @@ public record CacheStore(
     /** Returns in how many bytes the value is stored; 0 if there is none. */
     public long size() {
         return hash
-                ? (Long) redis.eval(HASH_SIZE, List.of(valueKey), List.of(), Repeat.READ)
+                ? (Long) redis.eval(SIZE, List.of(valueKey), List.of(), Repeat.READ)
                 : PipelinedCalls.length(redis, valueKey);
+    }
+
+    /** As {@link #size()}, without blocking. */
+    public CompletableFuture<Long> size(AsyncCalls calls) {
+        return calls.eval(redis, new ScriptCall(SIZE, List.of(valueKey), List.of(), null), Repeat.READ)
+                .thenApply(Long.class::cast);
     }
 
     ScriptBatch.Call explainCall() {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.cache;
 
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.load.LeaseAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -10,8 +11,13 @@ import java.util.concurrent.TimeUnit;
  *
  * @param parts the value, if it has been stored meanwhile and is not too long; else empty
  * @param answer null if there is a value
+ * @param omittedBytes the size of a value that is too long; else 0
  */
-public record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
+public record LeaseReply(List<byte[]> parts, LeaseAnswer answer, long omittedBytes) {
+
+    private LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
+        this(parts, answer, 0);
+    }
 
     /** See {@code cache_lease.lua}. */
     @SuppressWarnings("unchecked")
@@ -26,12 +32,20 @@ public record LeaseReply(List<byte[]> parts, LeaseAnswer answer) {
                         list.get(1) instanceof byte[] string ? List.of(string) : (List<byte[]>) list.get(1), null);
             case 2 -> new LeaseReply(List.of(), new LeaseAnswer.Granted());
             case 3 -> new LeaseReply(List.of(), new LeaseAnswer.Denied());
-            default -> new LeaseReply(List.of(), null);
+            default -> new LeaseReply(List.of(), null, (Long) list.get(1));
         };
     }
 
     private static LeaseAnswer held(String owner, long millisLeft) {
         return new LeaseAnswer.Held(owner.startsWith("l") ? owner : null, TimeUnit.MILLISECONDS.toNanos(millisLeft));
+    }
+
+    /** Returns this reply, or fails if it omits a value for which this process has no memory. */
+    public LeaseReply orExceeded() {
+        if (omittedBytes > 0) {
+            throw new UnpackLimit.ExceededException(omittedBytes);
+        }
+        return this;
     }
 
     public boolean granted() {

@@ -42,7 +42,8 @@ final class ValueMemory {
             int largest = budget.largestValue();
             if (exceeded.bytes() > largest) {
                 return Future.failedFuture(ApiException.tooLarge("the value in cache \"" + call.name() + "\" has "
-                        + exceeded.bytes() + " bytes after decompression, but this sidecar has memory for at most "
+                        + exceeded.bytes()
+                        + " bytes as it is stored or after decompression, but this sidecar has memory for at most "
                         + largest + "; the value stays in Redis for Java apps. Raise the annotation"
                         + " redtier.io/sidecar-memory-limit, or cache smaller values"));
             }

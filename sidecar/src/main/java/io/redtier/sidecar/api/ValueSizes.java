@@ -31,7 +31,7 @@ record ValueSizes(int bodyBytes, int largestValue) {
     }
 
     /**
-     * Checks a value in the near cache, or else its stored size if the policy allows large values. May wait for Redis.
+     * Checks a value in the near cache, or else its stored size, which an earlier policy may have allowed. May wait for Redis.
      *
      * @throws UnpackLimit.ExceededException if the read needs a larger reservation
      * @throws ApiException                  if the value is too large for any reservation
@@ -41,14 +41,16 @@ record ValueSizes(int bodyBytes, int largestValue) {
         if (isLargeInNearCache(near, reservedBytes)) {
             throw new UnpackLimit.ExceededException(near.value().bytes());
         }
-        if (near != null || policy.usualMaxValueSize() <= bodyBytes) {
+        if (near != null) {
             return;
         }
+        long storedBytes = storedSize(policy, steps, key);
         if (policy.storage().format() == CacheEntry.Storage.Format.Hash) {
-            checkHash(hashSize(policy, steps, key), reservedBytes);
-        } else if (steps.size(key) > bodyBytes + ReadAnswers.LARGE) {
-            throw ApiException.tooLarge("the cached value exceeds " + bodyBytes
-                    + " bytes, the most that the local API serves; lower storage.maxValueSize");
+            checkHash(storedBytes, reservedBytes);
+        } else if (storedBytes > bodyBytes + ReadAnswers.LARGE) {
+            throw ApiException.tooLarge(
+                    "the cached value exceeds " + bodyBytes
+                            + " bytes, the most that the local API serves; the value stays in Redis for Java apps. Cache smaller values, and invalidate this key");
         }
     }
 
@@ -67,7 +69,7 @@ record ValueSizes(int bodyBytes, int largestValue) {
     }
 
     /** Without Redis, the read that follows may still find a stale value in the near cache. */
-    private static long hashSize(CacheEntry policy, CacheSteps<RawJson> steps, String key) {
+    private static long storedSize(CacheEntry policy, CacheSteps<RawJson> steps, String key) {
         try {
             return steps.size(key);
         } catch (RedisUnavailableException e) {

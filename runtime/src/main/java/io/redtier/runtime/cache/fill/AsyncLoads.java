@@ -122,8 +122,8 @@ public final class AsyncLoads {
             return deferred(CompletableFuture.completedFuture(miss)
                     .thenApply(Miss::nextAttempt)
                     .thenCompose(
-                            attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall()))
-                    .thenApply(LeaseReply::of));
+                            attempt -> attempt.store().eval(operations.calls(), CacheStore.LEASE, attempt.leaseCall(0)))
+                    .thenApply(reply -> LeaseReply.of(reply).orExceeded()));
         }
     }
 

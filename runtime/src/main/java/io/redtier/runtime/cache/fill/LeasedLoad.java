@@ -87,24 +87,25 @@ public record LeasedLoad<T>(
         return new LeasedLoad<>(snapshot, key, store, owner, version, mark, ValueWrite.Kind.REFRESH);
     }
 
-    /** Tries once to get the lease. */
+    /** Tries once to get the lease. A process with a memory limit asks again for a value once it has room for it. */
     public LeaseReply tryAcquire() {
-        return store.takeLease(
-                owner,
-                snapshot.lease(),
-                snapshot.isExclusive(store),
-                // The current one: an entry that was invalidated meanwhile must not be found again and again.
-                snapshot.generations().current());
+        LeaseReply reply = ask(0);
+        return reply.omittedBytes() == 0 ? reply : ask(reply.omittedBytes()).orExceeded();
     }
 
-    /** As {@link #tryAcquire}, to be sent by the caller. */
-    ScriptBatch.Call leaseCall() {
+    private LeaseReply ask(long valueBytes) {
+        return LeaseReply.of(store.eval(CacheStore.LEASE, leaseCall(valueBytes)));
+    }
+
+    /** @param valueBytes the size of the stored value, or 0 if it is unknown */
+    ScriptBatch.Call leaseCall(long valueBytes) {
         return store.leaseCall(
                 owner,
                 snapshot.lease(),
                 snapshot.isExclusive(store),
+                // The current one: an entry that was invalidated meanwhile must not be found again and again.
                 snapshot.generations().current(),
-                Long.MAX_VALUE);
+                snapshot.codec().grant(valueBytes));
     }
 
     /** Returns whether an entry is a "not found", which must remove the stale value even if it cannot be stored. */

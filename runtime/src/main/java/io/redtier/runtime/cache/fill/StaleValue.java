@@ -6,6 +6,7 @@ import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.cache.CacheMeters;
 import io.redtier.runtime.cache.CacheSnapshot;
 import io.redtier.runtime.cache.CacheStore;
+import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
@@ -109,6 +110,9 @@ public record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
     Lookup<T> read() {
         CacheStore store = beginRead();
         try {
+            if (snapshot.codec().unpackLimit() != null) {
+                requireRoom(store.size());
+            }
             return serve(store, snapshot.read(store, ReadFrom.Primary));
         } catch (RedisUnavailableException e) {
             return snapshot.stale(key);
@@ -125,6 +129,21 @@ public record StaleValue<T>(CacheSnapshot<T> snapshot, String key) {
 
     /** Reads the entry from the primary without blocking. */
     CompletableFuture<List<byte[]>> fetch(AsyncOperations operations, CacheStore store) {
+        return snapshot.codec().unpackLimit() == null
+                ? fetchAnySize(operations, store)
+                : store.size(operations.calls())
+                        .thenAccept(this::requireRoom)
+                        .thenCompose(fits -> fetchAnySize(operations, store));
+    }
+
+    /** Another process may have replaced the value with a larger one. */
+    private void requireRoom(long storedBytes) {
+        if (storedBytes > snapshot.codec().grant(storedBytes)) {
+            throw new UnpackLimit.ExceededException(storedBytes);
+        }
+    }
+
+    private CompletableFuture<List<byte[]>> fetchAnySize(AsyncOperations operations, CacheStore store) {
         return snapshot.refresh(operations, ReadFrom.Primary)
                 .thenCombine(
                         operations.calls().read(snapshot.redis(), ReadFrom.Primary, store.valueKey(), store.hash()),

@@ -28,6 +28,12 @@ public interface EntryCodec<T> {
         return null;
     }
 
+    /** Returns the most stored bytes that this process can fetch for an entry of this size. */
+    default long grant(long storedBytes) {
+        UnpackLimit limit = unpackLimit();
+        return limit == null ? Long.MAX_VALUE : limit.grant(storedBytes);
+    }
+
     /** Returns whether a value says that there is no such thing, so that {@code negativeTtl} applies. */
     default boolean isAbsence(@Nullable T value) {
         return value == null;

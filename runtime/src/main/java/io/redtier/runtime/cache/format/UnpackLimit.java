@@ -1,12 +1,12 @@
 package io.redtier.runtime.cache.format;
 
-/** Decides how much memory the decompression of one entry may take. Only the sidecar sets such a limit. */
+/** Decides how much memory one entry may take, as it is stored and after decompression. Only the sidecar sets such a limit. */
 @FunctionalInterface
 public interface UnpackLimit {
     /**
-     * Returns the most bytes that decompression may give. It is not called for an entry without compressed data.
+     * Returns the most bytes that a reply or its decompression may have.
      *
-     * @param declaredBytes the size that the entry states, which is wrong if the entry is damaged
+     * @param declaredBytes the stored size, or the size that compressed data states, which is wrong if it is damaged
      */
     long grant(long declaredBytes);
 
@@ -22,11 +22,11 @@ public interface UnpackLimit {
         private final long bytes;
 
         public ExceededException(long bytes) {
-            super("the cached value has " + bytes + " bytes after decompression", null, false, false);
+            super("the cached value has " + bytes + " bytes", null, false, false);
             this.bytes = bytes;
         }
 
-        /** Returns the size after decompression, or a lower bound if the entry understates its size. */
+        /** Returns the stored size or the size after decompression, or a lower bound if the entry understates its size. */
         public long bytes() {
             return bytes;
         }

@@ -286,7 +286,8 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         // No value has the highest generation, so each counts as absent.
         LeaseReply reply = replace
                 ? load.store()
-                        .takeLease(load.owner(), snapshot.lease(), snapshot.isExclusive(load.store()), Long.MAX_VALUE)
+                        .takeLease(
+                                load.owner(), snapshot.lease(), snapshot.isExclusive(load.store()), Long.MAX_VALUE, 0)
                 : load.tryAcquire();
         Decoded<T> found = snapshot.decodeAnyAge(load.store(), reply.parts());
         if (found != null && snapshot.isStale(found.metadata())) {
