@@ -182,7 +182,13 @@ class OddAnswersIT {
             request.write("HTTP/1.1 200 OK\r\n" + half);
             request.connection().close();
         });
-        for (String version : new String[] {"1.0", "1.1"}) {
+        boolean hasLength = half.startsWith("Content-Length");
+        if (!hasLength) {
+            assertThatThrownBy(() -> RawClient.ask(sidecar.port(), "GET /x HTTP/1.0\r\nHost: x\r\n\r\n"))
+                    .as("an orderly close would end this body")
+                    .hasMessage("Connection reset");
+        }
+        for (String version : hasLength ? new String[] {"1.0", "1.1"} : new String[] {"1.1"}) {
             assertThat(RawClient.ask(sidecar.port(), "GET /x HTTP/" + version + "\r\nHost: x\r\n\r\n"))
                     .startsWith("HTTP/" + version + " 200 OK\r\n")
                     .contains(half.contains("half") ? "half" : "\r\n\r\n");

@@ -100,7 +100,7 @@ final class CacheFill implements CacheInterceptor {
     private Future<ProxyResponse> onFailure(ProxyContext context, Throwable failure, CachedResponse fallback) {
         if (fallback == null || UnreadableResponseException.isTooLarge(failure)) {
             if (UnreadableResponseException.isTooLarge(failure)
-                    || Unanswered.of(context, failure) == Unanswered.ABANDONED
+                    || Unanswered.of(context) == Unanswered.ABANDONED
                     || CacheResponder.isGone(request)) {
                 abandon();
             } else {
@@ -109,7 +109,7 @@ final class CacheFill implements CacheInterceptor {
             return Future.failedFuture(failure);
         }
         afterFailure = fallback;
-        privateFailure = Unanswered.of(context, failure) == Unanswered.ABANDONED;
+        privateFailure = Unanswered.of(context) == Unanswered.ABANDONED;
         return Future.succeededFuture(context.request().release().response());
     }
 

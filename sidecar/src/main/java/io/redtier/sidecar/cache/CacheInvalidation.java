@@ -35,7 +35,7 @@ record CacheInvalidation(
         Future<Void> invalidated = Future.succeededFuture();
         if (unreadable != null) {
             invalidated = cacheRules.untaggedResponses().run(unreadable);
-        } else if (cacheRequest != null && Unanswered.of(context, failure) != Unanswered.NOT_PROCESSED) {
+        } else if (cacheRequest != null && Unanswered.of(context) != Unanswered.NOT_PROCESSED) {
             invalidated =
                     cacheContext.runBlocking(() -> cacheContext.responseStore().invalidate(cacheRequest));
         }

@@ -24,7 +24,7 @@ record TagInterceptor(ProxyInterceptor cache, TagInvalidation invalidation, bool
             Unanswered.keepWrite(context);
         }
         return cache.handleProxyRequest(context).recover(failure -> invalidation
-                .afterFailure(context.request().getMethod(), failure, Unanswered.of(context, failure))
+                .afterFailure(context.request().getMethod(), failure, Unanswered.of(context))
                 .transform(done -> Future.failedFuture(failure)));
     }
 

@@ -2,12 +2,15 @@ package io.redtier.sidecar.http;
 
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.httpproxy.ProxyContext;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -59,6 +62,23 @@ public final class AppPool {
      */
     public Future<HttpClientRequest> request(HttpServerRequest client, MultiMap shared, RequestOptions options) {
         AppDialer dialer = address.dialer(client.remoteAddress(), client.localAddress(), shared != null);
+        return dial(dialer, shared, options)
+                .recover(failure -> failure instanceof ClosedChannelException
+                        ? afterPendingEvents().compose(later -> dial(dialer, shared, options))
+                        : Future.failedFuture(failure));
+    }
+
+    /**
+     * Completes after the current batch of events. The event loop handles them by descriptor, so a socket that
+     * is opened within the batch can get the descriptor of one that was just closed, and be closed by that one's event.
+     */
+    public static Future<Void> afterPendingEvents() {
+        Promise<Void> later = Promise.promise();
+        Vertx.currentContext().runOnContext(later::succeed);
+        return later.future();
+    }
+
+    private Future<HttpClientRequest> dial(AppDialer dialer, MultiMap shared, RequestOptions options) {
         return dialer.request(route -> route.source() == null
                 ? unbound.request(options.setServer(route.target()))
                 : bySource.computeIfAbsent(route.source(), newClient)

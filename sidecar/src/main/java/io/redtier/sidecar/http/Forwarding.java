@@ -2,9 +2,11 @@ package io.redtier.sidecar.http;
 
 import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.HostAndPort;
 import java.util.List;
 import java.util.Objects;
 
@@ -56,6 +58,20 @@ public final class Forwarding {
             }
         }
         return all.append(peer).toString();
+    }
+
+    /** Gives a request to the app the host that the client has named, and returns that request. */
+    public static HttpClientRequest keepHost(HttpClientRequest toApp, HttpServerRequest request) {
+        HostAndPort host = request.authority();
+        // Vert.x would omit the port 80, which a signature may cover.
+        return host == null ? toApp : toApp.authority(HostAndPort.create(host.toString(), -1));
+    }
+
+    /** Joins the fields into which an HTTP/2 client may split its cookies, for an HTTP/1 app (RFC 9113, section 8.2.3). */
+    public static void joinCookies(MultiMap headers, HttpServerRequest request) {
+        if (request.version() == HttpVersion.HTTP_2 && headers.contains(HttpHeaders.COOKIE)) {
+            headers.set(HttpHeaders.COOKIE, String.join("; ", headers.getAll(HttpHeaders.COOKIE)));
+        }
     }
 
     /** Removes hop-by-hop headers (RFC 9110, section 7.6.1). */

@@ -2,7 +2,6 @@ package io.redtier.sidecar.http;
 
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.StreamResetException;
 import io.vertx.httpproxy.ProxyContext;
 import java.time.Duration;
 
@@ -23,9 +22,6 @@ public enum Unanswered {
     private static final String ABORTED = "redtier.aborted";
     private static final Duration WRITE_WAIT = Duration.ofSeconds(30);
 
-    /** The HTTP/2 error code for a stream that the server has not processed. */
-    private static final long REFUSED_STREAM = 7;
-
     /**
      * Records that a request has a connection to the app.
      *
@@ -34,6 +30,11 @@ public enum Unanswered {
     public static void markSent(ProxyContext context, Runnable abort) {
         context.set(SENT, true);
         context.set(ABORT, abort);
+    }
+
+    /** Records that the app has provably not processed the request after all. */
+    public static void markUnprocessed(ProxyContext context) {
+        context.set(SENT, null);
     }
 
     /** Resets the request to the app, or keeps it from being sent, because its client gets another response. */
@@ -52,6 +53,10 @@ public enum Unanswered {
     /** Records that the sidecar stops waiting for the answer, which says nothing about the app. */
     public static void markCanceled(ProxyContext context) {
         context.set(CANCELED, true);
+    }
+
+    public static boolean isCanceled(ProxyContext context) {
+        return context.get(CANCELED, Boolean.class) != null;
     }
 
     /** Lets a request wait for the app's answer for a while after its client has left, because the app is still working on it. */
@@ -75,14 +80,13 @@ public enum Unanswered {
         return context.get(KEPT, Duration.class);
     }
 
-    public static Unanswered of(ProxyContext context, Throwable failure) {
-        if (context.get(SENT, Boolean.class) == null
-                || failure instanceof StreamResetException reset && reset.getCode() == REFUSED_STREAM) {
+    public static Unanswered of(ProxyContext context) {
+        if (context.get(SENT, Boolean.class) == null) {
             return NOT_PROCESSED;
         }
         Future<?> received = context.get(RECEIVED, Future.class);
         if (received != null) {
-            return received.succeeded() && context.get(CANCELED, Boolean.class) == null ? APP_FAILED : ABANDONED;
+            return received.succeeded() && !isCanceled(context) ? APP_FAILED : ABANDONED;
         }
         HttpServerRequest request = context.request().proxiedRequest();
         return request.response().closed() || !request.isEnded() ? ABANDONED : APP_FAILED;

@@ -2,7 +2,10 @@ package io.redtier.sidecar.internals;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
@@ -29,6 +32,19 @@ public final class Channels {
     /** Returns the position of Vert.x's own handler in the pipeline. */
     public static ChannelHandlerContext contextOf(HttpConnection connection) {
         return ((ConnectionBase) connection).channelHandlerContext();
+    }
+
+    /** Returns the streams and flow control of an HTTP/2 connection. */
+    public static Http2Connection http2Of(HttpConnection connection) {
+        return ((Http2ConnectionHandler) contextOf(connection).handler()).connection();
+    }
+
+    /** Returns whether a connection has bytes that it has not sent, or an open HTTP/2 stream. For any thread. */
+    public static boolean isSending(Channel channel) {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        return (buffer != null && buffer.totalPendingWriteBytes() > 0)
+                || (http2 != null && http2.connection().numActiveStreams() > 0);
     }
 
     /** Returns the socket of a listening server. Servers that share a port have the same one. */

@@ -65,6 +65,11 @@ public final class MemoryBudget {
         return total / 8;
     }
 
+    /** Returns the most that copies of request bodies may take, which are kept in case the app refuses a request. */
+    public long shareOfKeptBodies() {
+        return total / 8;
+    }
+
     /** Returns the most that running jobs may take. Beside a proxy, they leave room for uploads. */
     public long shareOfJobs(boolean hasProxy) {
         return hasProxy ? total / 2 : total;

@@ -8,8 +8,6 @@ import io.netty.channel.CombinedChannelDuplexHandler;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -17,6 +15,7 @@ import io.netty.handler.codec.http.HttpRequestEncoder;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.Http2Error;
 import io.redtier.sidecar.http.UnreadableResponseException;
 import io.redtier.sidecar.internals.Channels;
 import io.vertx.core.http.HttpClientRequest;
@@ -55,6 +54,9 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
 
     /** The request that the pool has last given this connection to. */
     private HttpClientRequest user;
+
+    /** Whether the head of that request has been handed to the open connection. */
+    private boolean hasSentHead;
 
     private boolean askedForHead;
     private boolean askedForUpgrade;
@@ -99,16 +101,22 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
     /** Records that the pool has given this connection to a request. */
     void use(HttpClientRequest request) {
         user = request;
+        hasSentHead = false;
+    }
+
+    /** Returns whether the app cannot have received any byte of a request. */
+    boolean hasNotSent(HttpClientRequest request) {
+        return request.equals(user) && !hasSentHead;
     }
 
     /**
      * Aborts an exchange with the app, unless it is complete. A reset would change the connection even then, although the
-     * pool may have given it to another request.
+     * pool may have given it to another request. The default code, NO_ERROR, could pass for the end of the body.
      */
     static void abort(HttpClientRequest request) {
         AppCodec codec = of(request.connection());
         if (codec == null || (request.equals(codec.user) && (codec.sendsRequest || codec.awaitsResponse))) {
-            request.reset();
+            request.reset(Http2Error.CANCEL.code());
         }
     }
 
@@ -148,11 +156,12 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
         }
     }
 
-    private final class RequestEncoder extends HttpRequestEncoder {
+    private final class RequestEncoder extends RawTargetEncoder {
         @Override
         protected void encode(ChannelHandlerContext context, Object message, List<Object> out) throws Exception {
             if (message instanceof HttpRequest request) {
                 awaitsResponse = true;
+                hasSentHead = channel.isActive();
                 askedForHead = HttpMethod.HEAD.equals(request.method());
                 askedForUpgrade = request.headers().contains(HttpHeaderNames.UPGRADE);
                 target = request.uri();
@@ -233,7 +242,7 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
             int status = head.status().code();
             if (head.decoderResult().isFailure()
                     || status == SWITCHING_PROTOCOLS && !askedForUpgrade
-                    || !takeOffCoding(head.headers())) {
+                    || !ResponseFraming.removeChunked(head.headers())) {
                 refused = true;
                 context.fireExceptionCaught(UnreadableResponseException.ofDecoder(
                         head.decoderResult().cause()));
@@ -250,45 +259,21 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
             return true;
         }
 
-        /**
-         * Removes what says how the body came, which is not how it goes on: its chunks are taken apart here. The proxy knows
-         * them only where they are written in small letters.
-         *
-         * @return false for a coding that nobody has asked for, and the client could not read
-         */
-        private static boolean takeOffCoding(HttpHeaders headers) {
-            if (!headers.contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-                return true;
-            }
-            for (String coding : headers.getAll(HttpHeaderNames.TRANSFER_ENCODING)) {
-                if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {
-                    return false;
-                }
-            }
-            headers.remove(HttpHeaderNames.TRANSFER_ENCODING);
-            return true;
-        }
-
         private void ended(ByteBuf in) {
             if (in.isReadable()) {
                 drop(in);
-                close(response);
+                ResponseFraming.markLast(response.headers());
             } else if (headBytes > MAX_REUSED_HEAD) {
-                close(response);
+                ResponseFraming.markLast(response.headers());
             } else if (askedForHead) {
                 // Many apps answer as to a GET, and write the body by itself: it may come any moment.
-                close(response);
+                ResponseFraming.markLast(response.headers());
             }
             awaitsResponse = false;
             user = sendsRequest ? user : null;
             headBytes = 0;
             response = null;
             onInterim = null;
-        }
-
-        /** Vert.x looks there when the answer ends, and gives the connection to nobody else. */
-        private static void close(HttpResponse response) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }
 
         private void drop(ByteBuf in) {

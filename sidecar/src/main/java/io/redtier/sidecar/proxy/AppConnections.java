@@ -69,9 +69,9 @@ final class AppConnections {
         return unpooled;
     }
 
-    /** Has connections that no other client has used: for upgrades, which can't be retried. */
+    /** Returns a pool for upgrades, which need HTTP/1.1 even with an H2c app, and connections that no other client has used. */
     AppPool forUpgrades() {
-        return pool(true);
+        return new AppPool(address, source -> client(options().setProtocolVersion(HttpVersion.HTTP_1_1), source));
     }
 
     /** Whether connections may be reused. */
@@ -96,6 +96,7 @@ final class AppConnections {
                 .withConnectHandler(connection -> {
                     AppCodec.install(
                             connection, UnreadableResponseException.MAX_HEADER_BYTES, largeHeads, reuse::suspend);
+                    InterimResponses.install(connection);
                     QueuedMessages.protect(connection);
                     onOpen.handle(connection);
                 })
@@ -109,6 +110,7 @@ final class AppConnections {
         if (config.appProtocol() == SidecarConfig.AppProtocol.H2c) {
             options.setProtocolVersion(HttpVersion.HTTP_2)
                     .setHttp2ClearTextUpgrade(false)
+                    .setHttp2KeepAliveTimeout((int) KEEP_ALIVE.toSeconds())
                     .setHttp2ConnectionWindowSize(Http2Windows.CONNECTION);
             options.getInitialSettings()
                     .setInitialWindowSize(Http2Windows.STREAM)

@@ -43,7 +43,7 @@ final class AppProxy {
         this.streaming = new ResponseStreaming(vertx, admitted, stalled);
         this.corsHeaders = corsHeaders;
         this.originClient = new OriginClient(connections, streaming, inFlight, stalled);
-        this.webSockets = new WebSockets(connections.forUpgrades());
+        this.webSockets = new WebSockets(connections.forUpgrades(), streaming);
     }
 
     /**
@@ -56,26 +56,37 @@ final class AppProxy {
         // An app that echoes headers must not report a cost that the client chose.
         admitted.takeCosts(request.headers(), null);
         if (request.canUpgradeToWebSocket()) {
-            webSockets.open(request);
-            return;
+            webSockets.open(
+                    request,
+                    refusal -> proxy(request, cache).addInterceptor(refusal).handle(request));
+        } else {
+            proxy(request, cache)
+                    .addInterceptor(originClient)
+                    .origin(originClient)
+                    .handle(withFraming(request));
         }
+    }
+
+    private HttpProxy proxy(HttpServerRequest request, ProxyInterceptor cache) {
         // Requests go down this list, responses up.
         HttpProxy proxy = HttpProxy.reverseProxy(OPTIONS, connections.pooled().unbound())
                 .addInterceptor(streaming)
                 .addInterceptor(forwardedHeaders)
                 .addInterceptor(cache)
                 .addInterceptor(corsHeaders);
-        spans.tracing(proxy, request)
-                .addInterceptor(originClient)
-                .origin(originClient)
-                .handle(withFraming(request));
+        return spans.tracing(proxy, request);
     }
 
-    /** Bodies of HTTP/2 need neither length nor chunks; the proxy takes from these headers how to send them on. */
+    /** The proxy sends a body in chunks only if the request says so in lower case. An HTTP/2 request never says so. */
     private static HttpServerRequest withFraming(HttpServerRequest request) {
-        if (request.version() == HttpVersion.HTTP_2
-                && RequestBody.isPossible(request)
-                && !request.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+        boolean chunked = request.version() == HttpVersion.HTTP_2
+                ? RequestBody.isPossible(request) && !request.headers().contains(HttpHeaders.CONTENT_LENGTH)
+                : request.headers().contains(HttpHeaders.TRANSFER_ENCODING, HttpHeaders.CHUNKED, true)
+                        && request.headers()
+                                        .getAll(HttpHeaders.TRANSFER_ENCODING)
+                                        .size()
+                                == 1;
+        if (chunked) {
             request.headers().set(HttpHeaders.TRANSFER_ENCODING, HttpHeaders.CHUNKED);
         }
         return request;

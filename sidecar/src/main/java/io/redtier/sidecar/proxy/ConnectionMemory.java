@@ -34,6 +34,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     private final MemoryBudget memory;
     private final Runnable onShed;
     private Http2Connection http2;
+    private Http2Heads http2Heads;
     private boolean awaitsHead = true;
     private PipelinedRequests pipelined;
     private boolean rejected;
@@ -63,6 +64,8 @@ final class ConnectionMemory extends ChannelDuplexHandler {
             pipeline.addBefore(next, "pipelined requests", pipelined);
         } else {
             http2 = handler.connection();
+            http2Heads = new Http2Heads(handler.decoder().frameListener());
+            handler.decoder().frameListener(http2Heads);
             // It was accepted at the size of an HTTP/1 connection.
             countUploads();
             shedIf(pipeline.context(this), memory.free(Priority.CONNECTION) < 0);
@@ -96,6 +99,9 @@ final class ConnectionMemory extends ChannelDuplexHandler {
         int lineBefore = lineBuffer;
         rejected = false;
         decoded = false;
+        if (http2Heads != null) {
+            http2Heads.received(bytes);
+        }
         context.fireChannelRead(message);
         if (http2 != null) {
             countUploads();
@@ -118,7 +124,9 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     }
 
     private void countUploads() {
-        resize((long) HTTP2_BYTES + http2.local().flowController().unconsumedBytes(http2.connectionStream()));
+        resize(HTTP2_BYTES
+                + HEAD_COPIES * http2Heads.incompleteBytes()
+                + http2.local().flowController().unconsumedBytes(http2.connectionStream()));
     }
 
     private void shedIf(ChannelHandlerContext context, boolean full) {

@@ -1,7 +1,6 @@
 package io.redtier.sidecar.proxy;
 
 import io.netty.handler.codec.http2.Http2Connection;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.redtier.sidecar.internals.Channels;
 import io.vertx.core.Context;
@@ -57,9 +56,7 @@ final class CountedStream implements WriteStream<Buffer>, StalledConnections.Str
     }
 
     private static BooleanSupplier writabilityOf(HttpServerRequest request) {
-        Http2Connection http2 = ((Http2ConnectionHandler)
-                        Channels.contextOf(request.connection()).handler())
-                .connection();
+        Http2Connection http2 = Channels.http2Of(request.connection());
         Http2Stream stream = http2.stream((int) request.streamId());
         return () -> stream == null || http2.remote().flowController().isWritable(stream);
     }

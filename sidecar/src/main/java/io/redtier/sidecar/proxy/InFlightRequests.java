@@ -1,6 +1,10 @@
 package io.redtier.sidecar.proxy;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.ResponseListener;
 import io.redtier.sidecar.internals.Channels;
@@ -33,6 +37,9 @@ public final class InFlightRequests {
 
     private final MemoryBudget memory;
     private final AbandonedRequests abandoned;
+    private final KeptBodies keptBodies;
+    /** The connections whose responses may have ended while their last bytes still wait for a slow client. */
+    private final ChannelGroup clients = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
 
     private final ConnectionDraining connectionDraining = new ConnectionDraining();
     private final AtomicInteger inFlight = new AtomicInteger();
@@ -42,6 +49,7 @@ public final class InFlightRequests {
     public InFlightRequests(MeterRegistry meters, MemoryBudget memory) {
         this.memory = memory;
         this.abandoned = new AbandonedRequests(memory.shareOfAbandonedRequests());
+        this.keptBodies = new KeptBodies(memory);
         meters.gauge("redtier.sidecar.open.requests", inFlight);
     }
 
@@ -69,7 +77,8 @@ public final class InFlightRequests {
     /** Counts what {@code next} serves, and tells the listener. A response has only one handler for each event. */
     public Handler<HttpServerRequest> counting(Handler<HttpServerRequest> next, ResponseListener listener) {
         return request -> {
-            if (!Channels.of(request.connection()).isActive()) {
+            Channel channel = Channels.of(request.connection());
+            if (!channel.isActive()) {
                 // Vert.x starts a pipelined request even on a closed connection, and would never report its end.
                 return;
             }
@@ -77,9 +86,11 @@ public final class InFlightRequests {
             connectionDraining.watch(request, listener);
             if (request.canUpgradeToWebSocket()) {
                 // Only its peers can end it, so nobody waits for that.
+                clients.remove(channel);
                 next.handle(request);
                 return;
             }
+            clients.add(channel);
             inFlight.incrementAndGet();
             long bytes = bytesOf(Objects.requireNonNullElse(request.uri(), ""), request.headers());
             memory.reserve(bytes);
@@ -120,8 +131,20 @@ public final class InFlightRequests {
         });
     }
 
+    KeptBodies keptBodies() {
+        return keptBodies;
+    }
+
     private boolean isIdle() {
-        return inFlight.get() == 0 && withoutClient.get() == 0;
+        if (inFlight.get() > 0 || withoutClient.get() > 0) {
+            return false;
+        }
+        if (clients.stream().anyMatch(Channels::isSending)) {
+            // The quiet period lets the operating system send what it has taken.
+            lastNanos = System.nanoTime();
+            return false;
+        }
+        return true;
     }
 
     /** Sends clients to other pods, with the next response that they get. */

@@ -35,8 +35,6 @@ public final class LoadShedding {
     private static final AttributeKey<ConnectionMemory> MEMORY = AttributeKey.valueOf("redtier-memory");
     private static final String METRIC = "redtier.sidecar.shed";
     private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
-    /** Vert.x does not announce its default of 8 KiB, and a client that exceeds it loses the whole connection. */
-    private static final int MAX_HTTP2_HEAD = (8 << 10) + 1;
 
     private static final int MAX_RESETS = 10_000;
     private static final int RESET_WINDOW_SECONDS = 10;
@@ -95,7 +93,9 @@ public final class LoadShedding {
      * of its other users.
      */
     public static HttpServerOptions limitHttp2(HttpServerOptions options) {
-        options.getInitialSettings().setInitialWindowSize(Http2Windows.STREAM).setMaxHeaderListSize(MAX_HTTP2_HEAD);
+        options.getInitialSettings()
+                .setInitialWindowSize(Http2Windows.STREAM)
+                .setMaxHeaderListSize(Http2Heads.MAX_DECODED);
         return options.setHttp2RstFloodMaxRstFramePerWindow(MAX_RESETS)
                 .setHttp2RstFloodWindowDuration(RESET_WINDOW_SECONDS);
     }
@@ -173,6 +173,9 @@ public final class LoadShedding {
     /** Does the same, and tells {@code onShed} about each request that gets a 503. */
     Handler<HttpServerRequest> admitting(Handler<HttpServerRequest> next, Handler<HttpServerRequest> onShed) {
         return request -> {
+            if (Http2Heads.rejectIfTooLarge(request)) {
+                return;
+            }
             Channel channel = Channels.of(request.connection());
             ConnectionMemory connection = channel.attr(MEMORY).get();
             boolean hasRoom = memory.free(Priority.REQUEST) > 0;

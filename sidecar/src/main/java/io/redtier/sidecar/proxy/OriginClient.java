@@ -1,60 +1,50 @@
 package io.redtier.sidecar.proxy;
 
+import io.netty.handler.codec.http2.Http2Error;
 import io.redtier.runtime.mask.Masks;
-import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;
-import io.redtier.sidecar.internals.Channels;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.StreamResetException;
-import io.vertx.core.net.HostAndPort;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.OriginRequestProvider;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyResponse;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to the app, as the last interceptor. An app may close a connection just when it is reused, so what can be
- * retried is, on a new connection, and what can't gets none that was idle for long. For one event loop.
+ * Sends requests to the app, as the last interceptor. A request that the app has provably not processed is sent again, and so is
+ * a safe one whose connection was closed. For one event loop.
  */
 final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     private static final Logger LOG = LoggerFactory.getLogger(OriginClient.class);
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
-    /** Shorter than the 2 s after which gunicorn closes a connection, and the 5 s of others. */
-    private static final Duration LONG_IDLE = Duration.ofSeconds(1);
+    /** A busy app can retire several connections at the same time, and a retry can meet the next one. */
+    private static final int MAX_ATTEMPTS = 5;
 
-    private static final String RETRY = "redtier.retry";
+    private static final String REPEATED = "redtier.repeated";
+    private static final String ATTEMPT = "redtier.attempt";
     private static final String NO_MEMORY = "redtier.no-memory";
     private static final String CACHE_CONTROL = "redtier.cache-control";
 
     private final AppConnections connections;
-    private final RequestOptions toTheApp;
+    private final AppRequests requests;
     private final ResponseStreaming streaming;
     private final InFlightRequests inFlight;
     private final StalledConnections stalled;
@@ -69,76 +59,69 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         this.stalled = stalled;
         this.inFlight = inFlight;
         this.connections = connections;
-        this.toTheApp = new RequestOptions();
+        this.requests = new AppRequests(connections);
         this.streaming = streaming;
-    }
-
-    private boolean needsNewConnection(ProxyContext context) {
-        return context.get(RETRY, Boolean.class) != null || !connections.areTrusted();
     }
 
     /** The app sees the host that the client has asked for, not its own address. */
     @Override
     public Future<HttpClientRequest> create(ProxyContext context) {
-        AppPool chosen = needsNewConnection(context) ? connections.unpooled() : connections.pooled();
-        return chosen.request(context, toTheApp).compose(request -> {
-            HttpServerRequest clientRequest = context.request().proxiedRequest();
-            if (clientRequest.response().closed()
-                    || clientRequest.response().ended()
-                    || Unanswered.isAborted(context)) {
-                release(request);
-                return Future.failedFuture(new HttpClosedException("the client disconnected"));
-            }
-            AppCodec codec = AppCodec.of(request.connection());
-            if (!isUsable(request, codec, clientRequest)) {
-                request.connection().close();
-                return create(context);
-            }
-            request.response().onSuccess(answer -> {
-                // An overdue reload already has its response.
-                if (!clientRequest.response().ended()) {
-                    // Replaces the proxy's handler, which also resets a complete exchange.
-                    clientRequest.response().exceptionHandler(failure -> AppCodec.abort(request));
-                }
-                if (codec == null && !tryReserveHead(answer)) {
-                    context.set(NO_MEMORY, answer);
-                }
-                hideCacheControl(context, answer.headers());
-                streaming.answered(context, answer, codec != null && codec.isFollowed());
-            });
-            if (codec == null) {
-                request.earlyHintsHandler(hints -> InterimResponses.hint(clientRequest, hints));
-            } else {
-                codec.use(request);
-                codec.tellInterim(interim -> InterimResponses.send(clientRequest, interim));
-            }
-            streaming.begin(clientRequest, request);
-            Unanswered.markSent(context, () -> AppCodec.abort(request));
-            watchClient(context, request);
-            HostAndPort host = clientRequest.authority();
-            return Future.succeededFuture(host == null ? request : request.authority(host));
-        });
+        return requests.open(context, context.get(REPEATED, Boolean.class) != null)
+                .map(attempt -> {
+                    context.set(ATTEMPT, attempt);
+                    HttpClientRequest request = attempt.request();
+                    AppCodec codec = attempt.codec();
+                    HttpServerRequest clientRequest = context.request().proxiedRequest();
+                    request.response().onSuccess(answer -> {
+                        // An overdue reload already has its response.
+                        if (!clientRequest.response().ended()) {
+                            // Replaces the proxy's handler, which also resets a complete exchange.
+                            clientRequest.response().exceptionHandler(failure -> AppCodec.abort(request));
+                        }
+                        if (codec == null && !tryReserveHead(answer)) {
+                            context.set(NO_MEMORY, answer);
+                        }
+                        hideCacheControl(context, answer.headers());
+                        streaming.answered(context, answer, codec != null && codec.isFollowed());
+                    });
+                    if (codec == null) {
+                        request.earlyHintsHandler(hints -> InterimResponses.send(clientRequest, hints));
+                    } else {
+                        codec.use(request);
+                        codec.tellInterim(interim -> InterimResponses.send(clientRequest, interim));
+                        Forwarding.joinCookies(context.request().headers(), clientRequest);
+                    }
+                    streaming.begin(clientRequest, request);
+                    Unanswered.markSent(context, () -> AppCodec.abort(request));
+                    watchClient(context, attempt);
+                    return Forwarding.keepHost(request, clientRequest);
+                });
     }
 
     /** The proxy is about to set a handler that resets the request when its client leaves. A write must never see that handler. */
-    private void watchClient(ProxyContext context, HttpClientRequest request) {
+    private void watchClient(ProxyContext context, Attempt attempt) {
+        HttpClientRequest request = attempt.request();
         Body body = context.request().getBody();
-        Upload upload =
-                new Upload(request, body == null ? 0 : body.length(), stalled, () -> Unanswered.markCanceled(context));
+        Upload upload = new Upload(
+                attempt,
+                context.request().proxiedRequest().version(),
+                body == null ? 0 : body.length(),
+                stalled,
+                () -> Unanswered.markCanceled(context));
         if (body != null && body.stream() instanceof RequestBody stream) {
             stream.sendThrough(upload, () -> {
                 if (!RequestBody.isPossible(context.request().proxiedRequest())) {
                     // The proxy would announce chunks for each GET of HTTP/2, which some apps reject.
                     request.setChunked(false);
                 }
-                keepAfterDisconnect(context, request, upload);
+                keepAfterDisconnect(context, request, upload, stream::forget);
             });
         } else if (Unanswered.keptAfterDisconnect(context) != null) {
-            Vertx.currentContext().runOnContext(later -> keepAfterDisconnect(context, request, upload));
+            Vertx.currentContext().runOnContext(later -> keepAfterDisconnect(context, request, upload, () -> {}));
         }
     }
 
-    private void keepAfterDisconnect(ProxyContext context, HttpClientRequest request, Upload upload) {
+    private void keepAfterDisconnect(ProxyContext context, HttpClientRequest request, Upload upload, Runnable onLeft) {
         HttpServerRequest client = context.request().proxiedRequest();
         if (request.response().isComplete() || client.response().ended()) {
             return;
@@ -159,6 +142,7 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             if (left.getAndSet(true)) {
                 return;
             }
+            onLeft.run();
             Runnable cancel = () -> eventLoop.runOnContext(now -> {
                 if (!request.response().isComplete()) {
                     upload.cancel();
@@ -168,25 +152,6 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
             long timer = eventLoop.owner().setTimer(kept.toMillis(), late -> cancel.run());
             request.response().onComplete(head -> eventLoop.owner().cancelTimer(timer));
         });
-    }
-
-    /** What can't be retried is worth a closer look at the connection. HTTP/2 tells before it closes one. */
-    private static boolean isUsable(HttpClientRequest request, AppCodec codec, HttpServerRequest clientRequest) {
-        return codec == null
-                || codec.isOpen() && (isRetryable(clientRequest) || !wasIdleForLong(request) && codec.isQuiet());
-    }
-
-    private static boolean wasIdleForLong(HttpClientRequest request) {
-        long last = Channels.lastResponseMillis(request.connection());
-        return last > 0 && System.currentTimeMillis() - last > LONG_IDLE.toMillis();
-    }
-
-    /** Else the connection would stay taken. A stream of HTTP/2 is free again when it ends, so it has to begin. */
-    private static void release(HttpClientRequest request) {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.writeHead();
-        }
-        request.reset();
     }
 
     /** The proxy fails where it can't read how long an answer is fresh, which it need not know. */
@@ -199,22 +164,63 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
         Body body = context.request().getBody();
         HttpServerRequest clientRequest = context.request().proxiedRequest();
-        if (body != null && (clientRequest.version() == HttpVersion.HTTP_2 || RequestBody.isPossible(clientRequest))) {
-            context.request().setBody(Body.body(new RequestBody(body.stream()), body.length()));
+        boolean isHttp2 = clientRequest.version() == HttpVersion.HTTP_2;
+        if (body == null
+                || !(isHttp2 || RequestBody.isPossible(clientRequest) || Attempt.announcesBody(clientRequest))) {
+            return send(context, null, 1);
         }
-        return send(context).recover(failure -> {
-            Body sent = context.request().getBody();
-            if (sent != null && sent.stream() instanceof RequestBody stream && stream.hasUnsentBytes()) {
+        RequestBody kept = new RequestBody(
+                isHttp2
+                        ? new WindowedStream(body.stream(), clientRequest.connection(), clientRequest.streamId())
+                        : body.stream(),
+                inFlight.keptBodies().new Copy(),
+                Attempt.isRepeatable(clientRequest));
+        context.request().setBody(Body.body(kept, body.length()));
+        return send(context, kept, 1).andThen(done -> kept.forget());
+    }
+
+    /** @param body null for a request that has none */
+    private Future<ProxyResponse> send(ProxyContext context, RequestBody body, int attempts) {
+        context.set(ATTEMPT, null);
+        return sendOnce(context).recover(failure -> {
+            HttpServerRequest client = context.request().proxiedRequest();
+            Attempt attempt = context.get(ATTEMPT, Attempt.class);
+            boolean wanted = !client.response().closed()
+                    && !client.response().ended()
+                    && !Unanswered.isAborted(context)
+                    && !Unanswered.isCanceled(context);
+            boolean unprocessed = attempt != null && attempt.wasUnprocessed(failure);
+            boolean repeatable = context.get(REPEATED, Boolean.class) == null
+                    && Attempt.wasClosed(failure)
+                    && Attempt.isRepeatable(client);
+            if (unprocessed) {
+                Unanswered.markUnprocessed(context);
+            }
+            if (wanted
+                    && (unprocessed || repeatable)
+                    && attempts < MAX_ATTEMPTS
+                    && (body == null || body.tryRewind())) {
+                if (!unprocessed) {
+                    context.set(REPEATED, true);
+                } else if (attempt.codec() != null) {
+                    // No pending write may still reach the app.
+                    attempt.request().reset();
+                }
+                if (body == null) {
+                    // The proxy has read the empty body to its end.
+                    context.request().setBody(null);
+                }
+                return send(context, body, attempts + 1);
+            }
+            if (wanted && attempt != null && attempt.codec() == null) {
+                streaming.failed(
+                        context, unprocessed ? new StreamResetException(Http2Error.REFUSED_STREAM.code()) : failure);
+            }
+            if (body != null && body.hasUnsentBytes()) {
                 // The sidecar itself may have closed the stalled connection.
                 Unanswered.markCanceled(context);
             }
-            if (!wasClosed(failure) || !isRetryable(clientRequest) || Unanswered.isAborted(context)) {
-                return failed(clientRequest, failure);
-            }
-            context.set(RETRY, true);
-            // Has been read to its end, which was its beginning.
-            context.request().setBody(null);
-            return send(context).recover(again -> failed(clientRequest, again));
+            return failed(client, failure);
         });
     }
 
@@ -235,11 +241,11 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
         return true;
     }
 
-    private static Future<ProxyResponse> send(ProxyContext context) {
+    private Future<ProxyResponse> sendOnce(ProxyContext context) {
         return context.sendRequest().compose(response -> {
             HttpClientResponse shed = context.get(NO_MEMORY, HttpClientResponse.class);
             if (shed == null) {
-                return Future.succeededFuture(response);
+                return Future.succeededFuture(streaming.withOwnWindow(context, response));
             }
             shed.headers().clear();
             shed.exceptionHandler(reset -> {}).resume().request().reset();
@@ -261,23 +267,6 @@ final class OriginClient implements ProxyInterceptor, OriginRequestProvider {
                     lastWarning);
         }
         return Future.failedFuture(failure);
-    }
-
-    private static boolean wasClosed(Throwable failure) {
-        // The proxy resets a request that it cannot write.
-        return failure instanceof HttpClosedException
-                || failure instanceof StreamResetException && failure.getCause() instanceof ClosedChannelException
-                || failure instanceof IOException
-                        && !(failure instanceof ConnectException)
-                        && !UnreadableResponseException.isTooLarge(failure);
-    }
-
-    private static boolean isRetryable(HttpServerRequest clientRequest) {
-        return SAFE.contains(clientRequest.method())
-                && !clientRequest.headers().contains(HttpHeaders.TRANSFER_ENCODING)
-                && "0".equals(Objects.requireNonNullElse(clientRequest.getHeader(HttpHeaders.CONTENT_LENGTH), "0"))
-                && !clientRequest.response().closed()
-                && !clientRequest.response().ended();
     }
 
     @Override

@@ -11,18 +11,29 @@ import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
 
 /**
- * The body of a request on its way to the app, which may answer without having read all of it: that is no failure here, else
- * the proxy would give up the response. What the client still sends is discarded then. For one event loop.
+ * The body of a request on its way to the app. It can be sent again while the app may not have processed it. The app may also
+ * answer without having read all of it: that is no failure here, because the proxy would give up the response. The rest of the
+ * body is then discarded. For one event loop.
  */
-final class RequestBody implements ReadStream<Buffer> {
+final class RequestBody implements ReadStream<Buffer>, Pipe<Buffer> {
     private final ReadStream<Buffer> body;
-    private boolean clientFailed;
+    private final boolean repeatable;
+    private boolean started;
     private boolean ended;
+
+    /** Everything that the client has sent; null if the body cannot be sent again. */
+    private KeptBodies.Copy copy;
+
+    /** Where the body goes; null between two attempts. */
     private Upload upload;
+
     private Runnable onStart;
 
-    RequestBody(ReadStream<Buffer> body) {
+    /** @param repeatable whether the request may be sent again even if the app has processed it */
+    RequestBody(ReadStream<Buffer> body, KeptBodies.Copy copy, boolean repeatable) {
+        this.repeatable = repeatable;
         this.body = body;
+        this.copy = copy;
     }
 
     /** Hardly any GET has a body, and then it says of what type; that it is over is not known before it is read. */
@@ -41,56 +52,112 @@ final class RequestBody implements ReadStream<Buffer> {
         return upload != null && upload.hasUnsentBytes();
     }
 
+    /** Ends the current attempt, and returns true, if the next one can send the body from its beginning. */
+    boolean tryRewind() {
+        if (copy == null) {
+            return false;
+        }
+        upload = null;
+        pause();
+        return true;
+    }
+
+    /** Drops the copy, because no further attempt follows. */
+    void forget() {
+        if (copy != null) {
+            copy.release();
+            copy = null;
+        }
+    }
+
     @Override
     public Pipe<Buffer> pipe() {
-        return new UploadPipe(ReadStream.super.pipe());
-    }
-
-    @Override
-    public RequestBody exceptionHandler(Handler<Throwable> handler) {
-        body.exceptionHandler(
-                handler == null
-                        ? null
-                        : failure -> {
-                            clientFailed = true;
-                            handler.handle(failure);
-                        });
         return this;
     }
 
+    /**
+     * Writes to the {@link Upload}. A failed future makes the proxy reset the request, even one that the app has answered, so
+     * it fails only if the copy was dropped between two attempts.
+     */
     @Override
-    public RequestBody handler(Handler<Buffer> handler) {
+    public Future<Void> to(WriteStream<Buffer> app) {
+        if (started && copy == null) {
+            return Future.failedFuture("the body of the request cannot be sent again");
+        }
+        onStart.run();
+        Upload current = upload;
+        if (started) {
+            copy.parts().forEach(current::write);
+        } else {
+            started = true;
+            body.handler(this::received).endHandler(end -> ended()).exceptionHandler(failure -> clientFailed());
+        }
+        // A write can fail the attempt.
+        if (!current.equals(upload)) {
+            return Future.succeededFuture();
+        }
+        if (ended) {
+            current.end();
+        } else if (!pauseIfFull()) {
+            resume();
+        }
+        current.writeHeadSoon();
+        return Future.succeededFuture();
+    }
+
+    private void received(Buffer part) {
         // A GET with which a client changes to HTTP/2 has an empty part, and no framing with which it could be written.
-        body.handler(
-                handler == null
-                        ? null
-                        : part -> {
-                            if (part.length() > 0) {
-                                handler.handle(part);
-                            }
-                        });
-        return this;
+        if (part.length() == 0) {
+            return;
+        }
+        if (upload != null && !upload.hasFailed()) {
+            upload.write(part);
+            pauseIfFull();
+        }
+        if (copy != null && ((upload != null && !repeatable && !upload.mayBeUnprocessed()) || !copy.tryAdd(part))) {
+            forget();
+        }
     }
 
-    @Override
-    public RequestBody endHandler(Handler<Void> handler) {
-        body.endHandler(
-                handler == null
-                        ? null
-                        : nothing -> {
-                            ended = true;
-                            handler.handle(null);
-                        });
-        return this;
+    private boolean pauseIfFull() {
+        // A write can fail the attempt.
+        if (upload == null || upload.hasFailed() || !upload.writeQueueFull()) {
+            return false;
+        }
+        Upload full = upload;
+        pause();
+        full.drainHandler(drained -> {
+            if (full.equals(upload)) {
+                resume();
+            }
+        });
+        return true;
     }
 
+    private void ended() {
+        ended = true;
+        if (upload != null && !upload.hasFailed()) {
+            upload.end();
+        }
+    }
+
+    private void clientFailed() {
+        forget();
+        if (upload != null && !ended) {
+            upload.cancel();
+        }
+    }
+
+    /** A request of HTTP/2 refuses this after its end, and also {@link #resume}. */
     @Override
     public RequestBody pause() {
-        body.pause();
+        if (!ended) {
+            body.pause();
+        }
         return this;
     }
 
-    /** The proxy resumes the body before it reports a failure, which a request of HTTP/2 refuses after its end. */
+    /** The proxy also calls this to discard the body after a failure. */
     @Override
     public RequestBody resume() {
         if (!ended) {
@@ -101,51 +168,43 @@ final class RequestBody implements ReadStream<Buffer> {
 
     @Override
     public RequestBody fetch(long amount) {
-        body.fetch(amount);
+        return resume();
+    }
+
+    // The proxy only pipes the body, and its settings for the pipe are those above.
+
+    @Override
+    public RequestBody handler(Handler<Buffer> handler) {
         return this;
     }
 
-    /** Sends the body through the {@link Upload}, and fails only if the client does. */
-    private final class UploadPipe implements Pipe<Buffer> {
-        private final Pipe<Buffer> pipe;
+    @Override
+    public RequestBody endHandler(Handler<Void> handler) {
+        return this;
+    }
 
-        UploadPipe(Pipe<Buffer> pipe) {
-            this.pipe = pipe;
-        }
+    @Override
+    public RequestBody exceptionHandler(Handler<Throwable> handler) {
+        return this;
+    }
 
-        @Override
-        public Future<Void> to(WriteStream<Buffer> app) {
-            onStart.run();
-            return pipe.to(upload).recover(failure -> {
-                if (!clientFailed) {
-                    return Future.succeededFuture();
-                }
-                upload.cancel();
-                return Future.failedFuture(failure);
-            });
-        }
+    @Override
+    public Pipe<Buffer> endOnFailure(boolean end) {
+        return this;
+    }
 
-        @Override
-        public Pipe<Buffer> endOnFailure(boolean end) {
-            pipe.endOnFailure(end);
-            return this;
-        }
+    @Override
+    public Pipe<Buffer> endOnSuccess(boolean end) {
+        return this;
+    }
 
-        @Override
-        public Pipe<Buffer> endOnSuccess(boolean end) {
-            pipe.endOnSuccess(end);
-            return this;
-        }
+    @Override
+    public Pipe<Buffer> endOnComplete(boolean end) {
+        return this;
+    }
 
-        @Override
-        public Pipe<Buffer> endOnComplete(boolean end) {
-            pipe.endOnComplete(end);
-            return this;
-        }
-
-        @Override
-        public void close() {
-            pipe.close();
-        }
+    @Override
+    public void close() {
+        forget();
     }
 }

@@ -1,8 +1,13 @@
 package io.redtier.sidecar.proxy;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http2.Http2Error;
 import io.redtier.runtime.AdmittedRequest;
+import io.redtier.sidecar.internals.Channels;
 import io.redtier.sidecar.ratelimit.AdmittedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -15,6 +20,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.StreamResetException;
 import io.vertx.core.streams.WriteStream;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.ProxyContext;
@@ -30,10 +36,12 @@ import java.util.Date;
  */
 final class ResponseStreaming implements ProxyInterceptor {
     private static final int NOT_MODIFIED = 304;
+    private static final int BAD_GATEWAY = 502;
     private static final String TE = "te";
     private static final String TRAILERS = "trailers";
     private static final String ANSWER = "redtier.answer";
     private static final String HEAD_ALONE = "redtier.head-alone";
+    private static final String FAILURE = "redtier.failure";
     private static final String ADMITTED = "redtier.admitted";
 
     private final Vertx vertx;
@@ -60,19 +68,26 @@ final class ResponseStreaming implements ProxyInterceptor {
 
     /** To be called before the proxy writes a request to the app. */
     void begin(HttpServerRequest clientRequest, HttpClientRequest request) {
-        if (request.version() != HttpVersion.HTTP_2 || !TRAILERS.equalsIgnoreCase(clientRequest.getHeader(TE))) {
-            return;
+        if (request.version() == HttpVersion.HTTP_2 && TRAILERS.equalsIgnoreCase(clientRequest.getHeader(TE))) {
+            request.putHeader(TE, TRAILERS);
         }
-        request.putHeader(TE, TRAILERS);
-        if (RequestBody.isPossible(clientRequest)) {
-            // After the proxy has written what there is. If that was nothing the head goes with this; if it was all,
-            // this fails.
-            vertx.runOnContext(later -> {
-                if (request.isChunked() || request.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
-                    request.write(Buffer.buffer());
-                }
-            });
+    }
+
+    /** Notes why an H2c app has not answered. Unless the cache has a response, an HTTP/2 client gets the app's error code. */
+    void failed(ProxyContext context, Throwable failure) {
+        context.set(FAILURE, failure);
+    }
+
+    /** Keeps a paused response of an H2c app from stalling the other responses on its connection. */
+    ProxyResponse withOwnWindow(ProxyContext context, ProxyResponse response) {
+        HttpClientResponse answer = context.get(ANSWER, HttpClientResponse.class);
+        if (answer.version() != HttpVersion.HTTP_2) {
+            return response;
         }
+        WindowedStream stream = new WindowedStream(
+                answer, answer.request().connection(), answer.request().streamId());
+        return response.setBody(Body.body(
+                stream, response.getBody().length(), response.getBody().mediaType()));
     }
 
     /**
@@ -98,11 +113,11 @@ final class ResponseStreaming implements ProxyInterceptor {
         Body body = context.response().getBody();
         HttpClientResponse answer = context.get(ANSWER, HttpClientResponse.class);
         if (body == null || answer == null) {
-            return context.sendResponse();
+            return body == null && tryPassOnReset(context) ? Future.succeededFuture() : context.sendResponse();
         }
         HttpServerRequest clientRequest = context.request().proxiedRequest();
         // What the cache records has another stream, and no trailers.
-        boolean direct = body.stream() == answer;
+        boolean direct = answer.equals(body.stream()) || body.stream() instanceof WindowedStream;
         AdmittedRequest admitted = context.get(ADMITTED, AdmittedRequest.class);
         if (direct && isWithoutBody(clientRequest, answer)) {
             answer.resume();
@@ -145,6 +160,9 @@ final class ResponseStreaming implements ProxyInterceptor {
                 ? answer.end()
                 : body.stream().pipe().endOnFailure(false).to(client);
         piped.onComplete(sent);
+        if (clientRequest.version() == HttpVersion.HTTP_1_0) {
+            piped.onSuccess(written -> endBodyWithoutLength(clientRequest));
+        }
         // The head of an empty response is all of it, so it waits for the release of the permits.
         if (context.get(HEAD_ALONE, Boolean.class) != null && (admitted == null || body.length() != 0)) {
             // Often something of the body is there by then, too.
@@ -155,8 +173,51 @@ final class ResponseStreaming implements ProxyInterceptor {
             AppCodec.abort(answer.request());
             // A failed write may still be in Netty's encoder, which would release its buffers twice if it were
             // reentered.
-            vertx.runOnContext(later -> response.reset());
+            vertx.runOnContext(later -> breakOff(clientRequest, failure));
         });
+    }
+
+    /** Only the end of the output ends such a body, and the connection stays open while the client still uploads. */
+    private static void endBodyWithoutLength(HttpServerRequest client) {
+        if (endsWithConnection(client)) {
+            ChannelFuture unused = ((DuplexChannel) Channels.of(client.connection())).shutdownOutput();
+        }
+    }
+
+    private static boolean tryPassOnReset(ProxyContext context) {
+        HttpServerRequest client = context.request().proxiedRequest();
+        long code = errorCodeOf(context.get(FAILURE, Throwable.class));
+        if (code == Http2Error.NO_ERROR.code()
+                || client.version() != HttpVersion.HTTP_2
+                || context.response().getStatusCode() != BAD_GATEWAY) {
+            return false;
+        }
+        AdmittedRequest admitted = context.get(ADMITTED, AdmittedRequest.class);
+        if (admitted != null) {
+            admitted.responded(BAD_GATEWAY);
+        }
+        client.response().reset(code);
+        return true;
+    }
+
+    /** Ends an incomplete response so that its client cannot take it for complete. */
+    private static void breakOff(HttpServerRequest client, Throwable failure) {
+        Channel channel = Channels.of(client.connection());
+        if (endsWithConnection(client) && channel.isActive()) {
+            // An orderly close is how a body without a length ends.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+        long code = errorCodeOf(failure);
+        client.response().reset(code == Http2Error.NO_ERROR.code() ? Http2Error.INTERNAL_ERROR.code() : code);
+    }
+
+    private static boolean endsWithConnection(HttpServerRequest client) {
+        return client.version() == HttpVersion.HTTP_1_0
+                && !client.response().headers().contains(HttpHeaders.CONTENT_LENGTH);
+    }
+
+    private static long errorCodeOf(Throwable failure) {
+        return failure instanceof StreamResetException reset ? reset.getCode() : Http2Error.NO_ERROR.code();
     }
 
     private static boolean isWithoutBody(HttpServerRequest clientRequest, HttpClientResponse answer) {
@@ -165,11 +226,15 @@ final class ResponseStreaming implements ProxyInterceptor {
                 || clientRequest.method().equals(HttpMethod.HEAD);
     }
 
+    /** An empty part sends the head, also where HTTP/1.0 has no framing for it. */
     private static void sendHead(HttpServerResponse response) {
-        if (!response.headWritten()
-                && !response.closed()
-                && (response.isChunked() || response.headers().contains(HttpHeaders.CONTENT_LENGTH))) {
+        if (response.headWritten() || response.closed()) {
+            return;
+        }
+        if (response.isChunked() || response.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
             response.writeHead();
+        } else {
+            response.write(Buffer.buffer());
         }
     }
 

@@ -23,8 +23,10 @@ final class Upload implements WriteStream<Buffer>, StalledConnections.Stream {
     private static final int STALLED_BYTES = 144 << 10;
 
     private final Context eventLoop = Vertx.currentContext();
+    private final Attempt attempt;
     private final HttpClientRequest request;
     private final long length;
+    private final long stalledBytes;
     private final StalledConnections stalled;
     private final Runnable onCancel;
     private Handler<Void> onDrain;
@@ -32,27 +34,51 @@ final class Upload implements WriteStream<Buffer>, StalledConnections.Stream {
     private long queued;
     private boolean counted;
     private boolean failed;
+    private boolean ended;
 
     /** @param length of the body, or -1 if it is unknown */
-    Upload(HttpClientRequest request, long length, StalledConnections stalled, Runnable onCancel) {
-        this.request = request;
+    Upload(Attempt attempt, HttpVersion client, long length, StalledConnections stalled, Runnable onCancel) {
+        this.attempt = attempt;
+        this.request = attempt.request();
         this.length = length;
+        // An HTTP/1 connection to the app stalls, and is counted. That leaves what the WindowedStream of the client
+        // collects.
+        long most = request.version() == HttpVersion.HTTP_2
+                ? STALLED_BYTES
+                : client == HttpVersion.HTTP_2 ? Http2Windows.STREAM : 0;
+        this.stalledBytes = length < 0 ? most : Math.min(most, length);
         this.stalled = stalled;
         this.onCancel = onCancel;
     }
 
     /** Returns the most memory that the body holds until the app reads it. */
     long bytes() {
-        return counted ? stalledBytes() : queued;
-    }
-
-    private long stalledBytes() {
-        return length < 0 ? STALLED_BYTES : Math.min(STALLED_BYTES, length);
+        return Math.max(counted ? stalledBytes : 0, queued);
     }
 
     /** Whether a written part of the body has not reached the app. */
     boolean hasUnsentBytes() {
         return failed || queued > 0;
+    }
+
+    /** Whether a write has failed, so that the rest of the body is of no use. */
+    boolean hasFailed() {
+        return failed;
+    }
+
+    boolean mayBeUnprocessed() {
+        return attempt.mayBeUnprocessed();
+    }
+
+    /** Sends the head alone if no part of the body has arrived with it, because the client may wait for the app first. */
+    void writeHeadSoon() {
+        if (written == 0 && !ended && (request.isChunked() || length > 0)) {
+            eventLoop.runOnContext(later -> {
+                if (written == 0 && !ended) {
+                    request.writeHead();
+                }
+            });
+        }
     }
 
     /** Resets the request, and drops its queue. */
@@ -80,10 +106,9 @@ final class Upload implements WriteStream<Buffer>, StalledConnections.Stream {
         written += size;
         queued += size;
         Future<Void> sent = request.write(data).andThen(result -> dequeue(size, result.failed()));
-        // With HTTP/1, the connection itself stalls and is counted.
-        if (!counted && queued > FREE_BYTES && request.version() == HttpVersion.HTTP_2) {
+        if (!counted && queued > FREE_BYTES && stalledBytes > 0) {
             counted = true;
-            if (!stalled.tryAddStream(this, stalledBytes())) {
+            if (!stalled.tryAddStream(this, stalledBytes)) {
                 abortLater(() -> {});
             }
         }
@@ -106,6 +131,7 @@ final class Upload implements WriteStream<Buffer>, StalledConnections.Stream {
 
     @Override
     public Future<Void> end() {
+        ended = true;
         return request.end();
     }
 
@@ -115,7 +141,7 @@ final class Upload implements WriteStream<Buffer>, StalledConnections.Stream {
         return written != length && (queued > MAX_QUEUED || request.writeQueueFull());
     }
 
-    /** A pipe sets this handler whenever it pauses. */
+    /** The body sets this handler whenever it pauses. */
     @Override
     public Upload drainHandler(Handler<Void> handler) {
         onDrain = handler;

@@ -12,6 +12,11 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.httpproxy.Body;
+import io.vertx.httpproxy.ProxyContext;
+import io.vertx.httpproxy.ProxyInterceptor;
+import io.vertx.httpproxy.ProxyResponse;
+import java.util.function.Consumer;
 
 /**
  * Proxies WebSockets between clients and the app. What the app sends comes at the pace of its client; the proxy's own
@@ -22,21 +27,31 @@ final class WebSockets {
     private static final String WEBSOCKET = "websocket";
 
     private final AppPool app;
+    private final ResponseStreaming streaming;
 
-    WebSockets(AppPool app) {
+    WebSockets(AppPool app, ResponseStreaming streaming) {
         this.app = app;
+        this.streaming = streaming;
     }
 
-    /** @param clientRequest the request that opens it */
-    void open(HttpServerRequest clientRequest) {
+    /** @param onRefusal gets the last interceptor of a proxy that forwards the app's refusal like any other response */
+    void open(HttpServerRequest clientRequest, Consumer<ProxyInterceptor> onRefusal) {
         clientRequest.resume();
         app.request(clientRequest, null, new RequestOptions().setURI(Requests.originForm(clientRequest.uri())))
                 .compose(request -> {
                     copyHeaders(request, clientRequest);
                     return request.connect();
                 })
-                .onSuccess(answer -> answered(clientRequest, answer))
-                .onFailure(failure -> refuse(clientRequest, 502));
+                .onSuccess(answer -> {
+                    if (answer.statusCode() == SWITCHING_PROTOCOLS) {
+                        switchProtocol(clientRequest, answer);
+                    } else if (clientRequest.response().closed()) {
+                        answer.request().reset();
+                    } else {
+                        onRefusal.accept(new Refusal(answer.pause()));
+                    }
+                })
+                .onFailure(failure -> fail(clientRequest));
     }
 
     private static void copyHeaders(HttpClientRequest request, HttpServerRequest clientRequest) {
@@ -48,16 +63,13 @@ final class WebSockets {
                 .set(HttpHeaders.UPGRADE, WEBSOCKET)
                 .remove("HTTP2-Settings");
         Forwarding.addForwarded(request.headers(), clientRequest);
-        if (clientRequest.authority() != null) {
-            request.authority(clientRequest.authority());
-        }
+        Forwarding.keepHost(request, clientRequest);
     }
 
-    private static void answered(HttpServerRequest clientRequest, HttpClientResponse answer) {
-        boolean switches = answer.statusCode() == SWITCHING_PROTOCOLS;
-        if (!switches || !WEBSOCKET.equalsIgnoreCase(answer.getHeader(HttpHeaders.UPGRADE))) {
+    private static void switchProtocol(HttpServerRequest clientRequest, HttpClientResponse answer) {
+        if (!WEBSOCKET.equalsIgnoreCase(answer.getHeader(HttpHeaders.UPGRADE))) {
             answer.request().reset();
-            refuse(clientRequest, switches ? 502 : answer.statusCode());
+            fail(clientRequest);
             return;
         }
         if (clientRequest.response().closed()) {
@@ -105,9 +117,35 @@ final class WebSockets {
         }
     }
 
-    private static void refuse(HttpServerRequest clientRequest, int status) {
+    private static void fail(HttpServerRequest clientRequest) {
         if (!clientRequest.response().closed()) {
-            clientRequest.response().setStatusCode(status).end();
+            clientRequest.response().setStatusCode(502).end();
+        }
+    }
+
+    /** Supplies the paused response of an app that has not switched the protocol. */
+    private final class Refusal implements ProxyInterceptor {
+        private final HttpClientResponse answer;
+
+        Refusal(HttpClientResponse answer) {
+            this.answer = answer;
+        }
+
+        @Override
+        public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
+            HttpServerRequest clientRequest = context.request().proxiedRequest().resume();
+            // A request for an upgrade never ends, so its connection serves no other.
+            answer.end().onComplete(end -> answer.request().reset());
+            clientRequest.response().exceptionHandler(gone -> answer.request().reset());
+            streaming.answered(context, answer, false);
+            String length = answer.getHeader(HttpHeaders.CONTENT_LENGTH);
+            ProxyResponse response = context.request()
+                    .response()
+                    .setStatusCode(answer.statusCode())
+                    .setStatusMessage(answer.statusMessage())
+                    .setBody(Body.body(answer, length == null ? -1 : Long.parseLong(length)));
+            Forwarding.removeHopByHop(response.headers().addAll(answer.headers()));
+            return Future.succeededFuture(response);
         }
     }
 }
