@@ -28,6 +28,16 @@ class StructureTest {
                 .isEmpty();
     }
 
+    @ArchTest
+    static final ArchRule ONLY_THE_INPUT_OF_THE_WORKFLOW_TRAVELS_IN_THE_CONTEXT = noClasses()
+            .that()
+            .doNotHaveSimpleName("WorkflowInput")
+            .should()
+            .callMethodWhere(DescribedPredicate.describe(
+                    "it reads or writes a value of the context", call -> call.getTargetOwner()
+                            .getSimpleName()
+                            .equals("ManagedWorkflowAndDependentResourceContext")));
+
     /** Stalled and Reconciling copy the reason of another condition. */
     @ArchTest
     static final ArchRule CONDITIONS_AND_EVENTS_COME_FROM_THE_CATALOG = noClasses()

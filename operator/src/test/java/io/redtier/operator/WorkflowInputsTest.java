@@ -44,25 +44,16 @@ class WorkflowInputsTest {
         }
 
         assertThat(readers)
-                .as(
-                        "add a new input to AppliedInputs.inputs, or use AppliedInputs.track or unwatched; then list it here")
+                .as("pass it in WorkflowInput, or use its track or dependOnUnwatched and list it here")
                 .containsExactlyInAnyOrder(
                         // Compared by AppliedInputs.
-                        "Certificates.files",
-                        "DesiredState.of",
-                        "ExternalHost.isNode",
-                        "OwnedResource.workingCopy",
-                        "Passwords.areBindingsWithheld",
-                        "Passwords.given",
-                        "Passwords.of",
-                        "UserReconciliation.files",
+                        "WorkflowInput.of",
                         // Tracked.
-                        "AppliedInputs.track",
                         "ExporterStatefulSet.desired",
                         "ExternalGateway.desired",
                         "SentinelStatefulSet.desired",
                         // Recorded as unwatched.
-                        "AppliedInputs.unwatched",
+                        "DefaultRequests.add",
                         "DefaultRequests.limits",
                         "NamespaceLimits.read",
                         "NamespaceLimits.readQuotas",

@@ -3,13 +3,16 @@ package io.redtier.operator.rediscluster;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.ExecutePhase.Executed;
+import io.redtier.operator.rediscluster.ResolvePhase.Resolved;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.model.Restoration;
+import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.NodeAnswers;
 import io.redtier.operator.rediscluster.observation.ObservationStep;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
@@ -57,62 +60,76 @@ final class QuietChecks {
         this.idle = memory.slot();
     }
 
-    /** Precedes the first step, so that an object that changes during the reconciliation counts as changed in the next one. */
-    void endIfUnchanged(Reconciliation pass) {
+    /**
+     * The result of a short check.
+     *
+     * @param versions of the RedisCluster and its watched objects before the first phase, so that a later change counts
+     * @param period null unless the previous reconciliation found the RedisCluster idle, with the same versions
+     * @param answers the replies of the Redis nodes, if they have changed
+     * @param result ends the reconciliation, if nothing has changed
+     */
+    record Check(
+            List<Object> versions,
+            QuietPeriod period,
+            Optional<NodeAnswers> answers,
+            Optional<UpdateControl<RedisCluster>> result) {}
+
+    Check check(Reconciliation pass) {
         String uid = pass.cluster.getMetadata().getUid();
-        pass.versions = List.of(pass.cluster.getMetadata().getResourceVersion(), AppliedInputs.versions(pass.context));
+        List<Object> versions =
+                List.of(pass.cluster.getMetadata().getResourceVersion(), AppliedInputs.versions(pass.context));
         Idle last = idle.get(uid);
         // A reconciliation that fails must be followed by a complete one.
         idle.remove(uid);
-        if (last == null || !last.versions().equals(pass.versions)) {
-            return;
-        }
-        pass.quiet = last.period();
-        if (!last.period().allowsShortCheck(clock.instant(), INTERVAL)) {
-            return;
+        QuietPeriod period = last != null && last.versions().equals(versions) ? last.period() : null;
+        if (period == null || !period.allowsShortCheck(clock.instant(), INTERVAL)) {
+            return new Check(versions, period, Optional.empty(), Optional.empty());
         }
         NodeAnswers answers = observation.repeat(pass.cluster, last.answers(), pass.context);
-        if (!last.period().state().equals(answers.summary())) {
-            pass.answers = Optional.of(answers);
-            return;
+        if (!period.state().equals(answers.summary())) {
+            return new Check(versions, period, Optional.of(answers), Optional.empty());
         }
         discards.update(pass.cluster, answers.nodes().nodes());
         idle.put(uid, last);
-        pass.result = UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(pace.untilBatch(clock.millis()));
+        return new Check(
+                versions,
+                period,
+                Optional.empty(),
+                Optional.of(UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(pace.untilBatch(clock.millis()))));
     }
 
-    /** Follows the last step. A reconciliation that has ended early has no state. */
-    void rememberIfIdle(Reconciliation pass) {
-        if (pass.state != null && didNothing(pass) && needsNoPolling(pass)) {
-            NodeAnswers answers = pass.observed.answers();
+    /** For a complete reconciliation that has left the status unchanged. */
+    void rememberIfIdle(Reconciliation pass, Check check, Resolved resolved, Observed observed, Executed executed) {
+        if (didNothing(observed, executed)
+                && executed.retryAfter().isEmpty()
+                && needsNoPolling(pass, resolved, observed)) {
+            NodeAnswers answers = observed.answers();
             List<Instant> timers = Stream.concat(
                             users.nextCheck(pass.cluster).stream(), secrets.nextRead(pass.cluster).stream())
                     .toList();
-            QuietPeriod period = QuietPeriod.after(pass.quiet, answers.summary(), clock.instant(), timers);
-            idle.put(pass.cluster.getMetadata().getUid(), new Idle(pass.versions, answers, period));
+            QuietPeriod period = QuietPeriod.after(check.period(), answers.summary(), clock.instant(), timers);
+            idle.put(pass.cluster.getMetadata().getUid(), new Idle(check.versions(), answers, period));
         }
     }
 
-    private static boolean didNothing(Reconciliation pass) {
-        return pass.result.isNoUpdate()
-                && pass.state.isHealthy()
-                && !pass.state.rollingOut()
-                && pass.state.error().isEmpty()
-                && pass.state.barrier().isEmpty()
-                && pass.state.observation().later().isEmpty()
-                && pass.observed.configured().done().isEmpty()
-                && pass.observed.configured().missed().isEmpty()
-                && pass.executed.done().isEmpty();
+    private static boolean didNothing(Observed observed, Executed executed) {
+        ClusterState state = executed.state();
+        return state.isHealthy()
+                && !state.rollingOut()
+                && state.error().isEmpty()
+                && state.barrier().isEmpty()
+                && state.observation().later().isEmpty()
+                && observed.configured().done().isEmpty()
+                && observed.configured().missed().isEmpty()
+                && executed.outcome().done().isEmpty();
     }
 
     /** Returns false while a step waits for a time, or for something that neither an event nor the summary shows. */
-    private static boolean needsNoPolling(Reconciliation pass) {
+    private static boolean needsNoPolling(Reconciliation pass, Resolved resolved, Observed observed) {
         RedisCluster cluster = pass.cluster;
-        return pass.dueIn.isEmpty()
-                && pass.retryAfter.isEmpty()
-                && pass.source.isEmpty()
-                && pass.observed.config().tls().since().isEmpty()
-                && !ClusterSpec.isPaused(cluster)
+        return pass.dueIn().isEmpty()
+                && resolved.source().isEmpty()
+                && observed.config().tls().since().isEmpty()
                 && !Restoration.isUnderWay(cluster)
                 && cluster.getSpec().getAutoscaling() == null
                 // A short check plans with the spec as the user wrote it.

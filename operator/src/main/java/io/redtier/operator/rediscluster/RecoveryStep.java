@@ -6,17 +6,17 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
-import io.redtier.operator.rediscluster.plan.Plan;
 import io.redtier.operator.rediscluster.recovery.AutoRecovery;
-import io.redtier.operator.rediscluster.recovery.RecoveryRecord;
 import io.redtier.operator.rediscluster.status.DiscardReport;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Applies and reports the decisions of {@link AutoRecovery}. Thread-safe. */
@@ -43,17 +43,20 @@ final class RecoveryStep {
         this.clock = clock;
     }
 
-    /** Replaces the plan if a grant is due. A later observation in the same reconciliation would lose the grant. */
-    void grant(Reconciliation pass) {
-        Observed seen = pass.observed;
-        Function<RedisCluster, Observed> observer = approved -> observation.observe(
-                approved, seen.error(), seen.credentials(), seen.config(), seen.needsCopies(), pass.context);
-        recovery.decide(pass.cluster, seen, observer, clock.instant()).ifPresent(grant -> {
-            if (store(pass, grant.record())) {
-                discards.recordApproval(pass.cluster);
-                pass.observed = grant.observed();
-            }
-        });
+    /** Returns the observation with another plan if a grant is due. A later observation would lose the grant. */
+    Observed grant(Reconciliation pass, Observed seen) {
+        Function<RedisCluster, Observed> observer =
+                approved -> observation.observeAgain(approved, seen.error(), seen.needsCopies(), seen, pass.context);
+        Optional<AutoRecovery.Grant> grant = recovery.decide(pass.cluster, seen, observer, clock.instant());
+        if (grant.isEmpty() || !store(pass, grant.get().record())) {
+            return seen;
+        }
+        discards.recordApproval(pass.cluster);
+        return grant.get().observed();
+    }
+
+    void measure(RedisCluster cluster, Observed seen) {
+        recovery.measure(cluster, seen, clock.instant());
     }
 
     private boolean store(Reconciliation pass, RecoveryStatus record) {
@@ -69,16 +72,12 @@ final class RecoveryStep {
         return stored;
     }
 
-    void report(Reconciliation pass) {
+    /** Returns the state with the time of each automatic recovery in its problems. */
+    ClusterState explain(Reconciliation pass, ClusterState state) {
         Instant now = clock.instant();
-        Plan plan = pass.state.plan();
-        recovery.nextGrant(pass.cluster, plan)
+        recovery.nextGrant(pass.cluster, state.plan())
                 .filter(now::isBefore)
                 .ifPresent(due -> pass.repeatWithin(Duration.between(now, due)));
-        pass.state = pass.state.withProblems(recovery.explain(pass.cluster, plan));
-        // The record of an administrator's approval is written together with status.acceptedApproval.
-        RecoveryRecord.approved(pass.cluster, plan, now)
-                .or(() -> RecoveryRecord.completed(pass.cluster, pass.state, now))
-                .ifPresent(record -> pass.status.edit(status -> status.setLastRecovery(record)));
+        return state.withProblems(recovery.explain(pass.cluster, state.plan()));
     }
 }

@@ -12,12 +12,18 @@ import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.leaderelection.LeadershipAware;
+import io.redtier.operator.rediscluster.ApplyPhase.Applied;
+import io.redtier.operator.rediscluster.ExecutePhase.Executed;
+import io.redtier.operator.rediscluster.PlanPhase.Planned;
 import io.redtier.operator.rediscluster.exporter.ExporterStatefulSet;
 import io.redtier.operator.rediscluster.externalaccess.ExternalDisruptionBudget;
 import io.redtier.operator.rediscluster.externalaccess.ExternalGateway;
 import io.redtier.operator.rediscluster.externalaccess.ExternalNetworkPolicy;
 import io.redtier.operator.rediscluster.externalaccess.ExternalSecret;
 import io.redtier.operator.rediscluster.externalaccess.ExternalService;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.resources.AuthSecret;
 import io.redtier.operator.rediscluster.resources.BindingSecret;
 import io.redtier.operator.rediscluster.resources.ClientNetworkPolicy;
@@ -34,10 +40,10 @@ import io.redtier.operator.rediscluster.resources.UsersSecret;
 import io.redtier.operator.rediscluster.status.StatusReport;
 import io.redtier.operator.status.StatusPatch;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
-/** Reconciles a RedisCluster: observe its nodes, configure them, apply its objects, execute the plan, report. */
+/** Reconciles a RedisCluster in six phases. Each phase takes the results of earlier ones. */
 // Also bounds the wait after the last retry, which would be ten hours else.
 @ControllerConfiguration(
         name = "rediscluster",
@@ -136,94 +142,82 @@ import java.util.function.Consumer;
 public class RedisClusterReconciler implements Reconciler<RedisCluster>, LeadershipAware<RedisCluster> {
 
     static final String EXTERNAL_SERVICE = "external-service";
-    private final List<Consumer<Reconciliation>> steps;
-    private final StepRunner runner;
-    private final NodeSteps nodes;
+    private final ReconciliationRunner runner;
+    private final QuietChecks quiet;
+    private final ResolvePhase resolve;
+    private final ObservePhase observe;
+    private final ApplyPhase apply;
+    private final PlanPhase plan;
+    private final ExecutePhase execute;
+    private final ReportPhase report;
 
     RedisClusterReconciler(
-            StepRunner runner,
-            SpecSteps spec,
-            NodeSteps nodes,
-            ResourceStep resources,
-            RolloutStep rollout,
-            FeatureSteps features,
-            PlanStep plan,
-            StatusSteps status) {
+            ReconciliationRunner runner,
+            QuietChecks quiet,
+            ResolvePhase resolve,
+            ObservePhase observe,
+            ApplyPhase apply,
+            PlanPhase plan,
+            ExecutePhase execute,
+            ReportPhase report) {
         this.runner = runner;
-        this.nodes = nodes;
-        this.steps = List.of(
-                // Phase 1: resolve the spec.
-                nodes::ignoreSentinelsIfPaused,
-                // The next two steps may restore the status, so they precede all steps that read it.
-                spec::adoptObjects,
-                spec::recallSourceRecord,
-                spec::resolveEffectiveSpec,
-                // Phase 2: observe the Redis nodes, and follow the primary.
-                nodes::observe,
-                runner::markObserved,
-                // Before any step that may take long, because clients wait for the Services.
-                plan::followPrimary,
-                plan::disconnectFormerPrimaries,
-                // Phase 3: apply the spec.
-                // Before setDirectives and applyObjects, which need to know whether pods may be replaced.
-                rollout::recallFleetPlace,
-                // Before setDirectives, which would set the maxmemory that it objects to.
-                nodes::checkMaxMemory,
-                // Before applyObjects, so that no pod starts with a directive that Redis has rejected.
-                nodes::setDirectives,
-                // After the last step that observes again, which would lose the grant.
-                plan::grantRecovery,
-                spec::advanceModeChange,
-                resources::applyObjects,
-                // Phase 4: complete the plan. Only the steps from here on can read pass.state.
-                rollout::planReplacements,
-                plan::reportRecovery,
-                // Before execute and writeStatus, which publish the approvals.
-                status::withholdEarlyApprovals,
-                rollout::updateFleetPlace,
-                // Phase 5: maintain the Redis nodes, run the features, and collect the status.
-                nodes::updateUsers,
-                nodes::killOverdueScripts,
-                // Before execute, because it withholds slot moves whose fork has no room.
-                nodes::rewriteDamagedFiles,
-                status::collectConditions,
-                resources::deliverCertificates,
-                rollout::reportMaintenance,
-                status::reportPasswords,
-                status::reportTls,
-                status::reportEndpoints,
-                status::reportDoubtfulValues,
-                features::scheduleBackups,
-                features::restoreBackup,
-                features::autoscale,
-                features::upgradeMinorVersion,
-                // After updateFleetPlace and upgradeMinorVersion, which both use the queue.
-                rollout::reportFleetPlace,
-                // Before execute, because a promotion cancels the plan.
-                features::followSource,
-                // Phase 6: execute the plan, and write the status.
-                resources::unblockDrains,
-                plan::execute,
-                rollout::recordMove,
-                nodes::listenToSentinels,
-                // Last, because it ends the reconciliation.
-                status::writeStatus);
+        this.quiet = quiet;
+        this.resolve = resolve;
+        this.observe = observe;
+        this.apply = apply;
+        this.plan = plan;
+        this.execute = execute;
+        this.report = report;
     }
 
     @Override
     public UpdateControl<RedisCluster> reconcile(RedisCluster cluster, Context<RedisCluster> context) {
-        UpdateControl<RedisCluster> result = runner.run(steps, cluster, context);
+        UpdateControl<RedisCluster> result = runner.run(
+                cluster,
+                context,
+                pass -> ClusterSpec.isPaused(pass.cluster) ? reconcilePaused(pass) : reconcileActive(pass));
         return StatusPatch.finish(result, context);
+    }
+
+    private UpdateControl<RedisCluster> reconcileActive(Reconciliation pass) {
+        QuietChecks.Check check = quiet.check(pass);
+        if (check.result().isPresent()) {
+            return check.result().get();
+        }
+        return resolve.then(pass, resolved -> {
+            Observed observed = observe.run(pass, resolved, check.answers());
+            List<Step> relabeled = observe.followPrimary(pass, observed);
+            Applied applied = apply.run(pass, resolved, observed);
+            Planned planned = plan.run(pass, resolved, applied);
+            Executed executed = execute.run(pass, resolved, applied, planned, relabeled);
+            UpdateControl<RedisCluster> result = report.run(pass, applied, executed);
+            if (result.isNoUpdate()) {
+                quiet.rememberIfIdle(pass, check, resolved, applied.observed(), executed);
+            }
+            return result;
+        });
+    }
+
+    /** Reports the state and the plan, and executes none of it. */
+    private UpdateControl<RedisCluster> reconcilePaused(Reconciliation pass) {
+        observe.stopFollowing(pass.cluster);
+        return resolve.then(pass, resolved -> {
+            Observed observed = observe.run(pass, resolved, Optional.empty());
+            observe.reportOutage(pass, observed);
+            Applied applied = apply.skip(pass, observed);
+            Planned planned = plan.run(pass, resolved, applied);
+            return report.run(pass, applied, execute.skip(pass, resolved, applied, planned));
+        });
     }
 
     @Override
     public void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
-        nodes.warmUp(cluster, context);
+        observe.warmUp(cluster, context);
     }
 
     @Override
     public void reportUnobserved(RedisCluster cluster, Context<RedisCluster> context) {
-        runner.reportUnobserved(cluster, context);
+        observe.reportUnobserved(cluster, context);
     }
 
     /** Marks the status as outdated after repeated failures. A single failure may be transient. */

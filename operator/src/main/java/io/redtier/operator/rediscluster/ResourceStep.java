@@ -6,10 +6,10 @@ import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
-import io.redtier.operator.rediscluster.drain.DrainStep;
-import io.redtier.operator.rediscluster.execution.CertificateDelivery;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts;
 import io.redtier.operator.rediscluster.fleet.FleetMember;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
@@ -20,7 +20,6 @@ import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
-import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.rollout.RolloutProgress;
@@ -28,8 +27,6 @@ import io.redtier.operator.rediscluster.storage.UnboundClaims;
 import io.redtier.operator.rediscluster.storage.VolumeAnnotations;
 import io.redtier.operator.rediscluster.storage.VolumeClasses;
 import io.redtier.operator.rediscluster.storage.VolumeExpansion;
-import io.redtier.operator.rediscluster.tls.Certificates;
-import io.redtier.operator.rediscluster.tls.TlsFiles;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,17 +47,9 @@ public final class ResourceStep {
     private final LoadingPods loads;
     private final AppliedInputs applied;
     private final RejectedPods rejected;
-    private final CertificateDelivery certificates;
     private final AccessRestrictions access;
-    private final DrainStep drains;
 
-    ResourceStep(
-            ClusterMemory memory,
-            RejectedPods rejected,
-            CertificateDelivery certificates,
-            Clock clock,
-            OperatorConfig config) {
-        this.certificates = certificates;
+    ResourceStep(ClusterMemory memory, RejectedPods rejected, Clock clock, OperatorConfig config) {
         this.access = new AccessRestrictions(config);
         this.rejected = rejected;
         this.clock = clock;
@@ -68,40 +57,23 @@ public final class ResourceStep {
         this.volumes = new VolumeExpansion(memory, clock);
         this.notes = new VolumeAnnotations(clock);
         this.loads = new LoadingPods(memory, clock);
-        this.drains = new DrainStep(memory, clock);
         this.applied = new AppliedInputs(memory, clock);
     }
 
-    void applyObjects(Reconciliation pass) {
-        pass.error = pass.observed.error();
-        if (pass.isPaused()) {
-            return;
-        }
+    /** Returns what keeps the spec from being applied. */
+    Optional<BlockingError> apply(Reconciliation pass, Observed observed, MaintenanceWindow window, boolean mayRoll) {
         access.createPolicy(pass.cluster, pass.context);
-        pass.error = pass.error.or(
-                () -> applySpec(pass.cluster, pass.observed, pass.spec.window(), pass.mayRoll, pass.context));
+        Optional<BlockingError> error =
+                observed.error().or(() -> applySpec(pass.cluster, observed, window, mayRoll, pass.context));
         // Also while the spec cannot be applied, because the primary may change meanwhile.
-        notes.update(pass.cluster, pass.observed.pods(), pass.observed.nodes().primaries(), pass.context);
-        if (pass.error.isEmpty()) {
+        notes.update(pass.cluster, observed.pods(), observed.nodes().primaries(), pass.context);
+        if (error.isEmpty()) {
             LiveMetadata.update(pass.cluster, pass.context);
         } else {
             access.applyWhileBlocked(pass.cluster, pass.context);
             LiveMetadata.protect(pass.cluster, pass.context);
         }
-    }
-
-    /** Also runs while paused, because temporary budgets that stay would block drains or become unsafe. */
-    void unblockDrains(Reconciliation pass) {
-        drains.update(pass.cluster, pass.state.observation(), pass.context).ifPresent(pass::repeatWithin);
-    }
-
-    void deliverCertificates(Reconciliation pass) {
-        Optional<TlsFiles> files = Certificates.files(pass.context).filter(any -> !pass.isPaused());
-        if (files.isPresent()
-                && certificates.deliver(
-                        files.get(), pass.observed.pods().data(), pass.observed.credentials(), pass.context)) {
-            pass.repeatWithin(Duration.ofSeconds(1));
-        }
+        return error;
     }
 
     private Optional<BlockingError> applySpec(
@@ -118,9 +90,9 @@ public final class ResourceStep {
                 window.allows(Disruption.POD_TEMPLATE),
                 window.allows(Disruption.SENTINEL_RESTART),
                 mayRoll ? Set.of() : setsThatCanWait(cluster, observed.nodes(), context));
-        desired.passTo(context);
+        WorkflowInput input = new WorkflowInput(cluster, desired, observed.access());
         Optional<BlockingError> error = UnboundClaims.replace(cluster, context)
-                .or(() -> applied.ifChanged(cluster, desired, context, () -> apply(cluster, desired, context)));
+                .or(() -> applied.ifChanged(input, context, () -> runWorkflow(input, context)));
         if (error.isEmpty()) {
             access.release(cluster, context);
         }
@@ -130,9 +102,9 @@ public final class ResourceStep {
     }
 
     /** The API server reports overlapping node ports as an internal error, without their names. */
-    private static Optional<BlockingError> apply(
-            RedisCluster cluster, DesiredState desired, Context<RedisCluster> context) {
-        return BlockingErrors.applying(cluster, context).map(error -> ExternalPorts.overlap(cluster, desired.dataPods())
+    private static Optional<BlockingError> runWorkflow(WorkflowInput input, Context<RedisCluster> context) {
+        return BlockingErrors.applying(input, context).map(error -> ExternalPorts.overlap(
+                        input.cluster(), input.state().dataPods())
                 .map(overlap -> new BlockingError(ConfigurationApplied.APPLY_REFUSED, overlap))
                 .orElse(error));
     }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redtier.operator.rediscluster.drain.DrainStep;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
@@ -18,6 +19,7 @@ import java.util.Optional;
 /** Looks up the facts about a step in Kubernetes. Valid for one reconciliation. */
 record RolloutLookups(
         Reconciliation pass,
+        ClusterPods observed,
         ReplacementCheck check,
         SpreadStep moves,
         PlanExecution execution,
@@ -58,6 +60,6 @@ record RolloutLookups(
 
     @Override
     public Optional<Step> spread(ClusterObservation nodes) {
-        return moves.next(pass.cluster, pass.observed.pods(), nodes.topology().ownership(), pods, pass.context);
+        return moves.next(pass.cluster, observed, nodes.topology().ownership(), pods, pass.context);
     }
 }

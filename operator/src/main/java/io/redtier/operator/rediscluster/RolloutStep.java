@@ -6,17 +6,14 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.EventReasons.ClusterEvent;
-import io.redtier.crds.conditions.FeatureConditions.FleetRolloutPending;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
-import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
-import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep;
+import io.redtier.operator.rediscluster.ApplyPhase.Applied;
+import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
 import io.redtier.operator.rediscluster.effectivespec.MaintenanceStep.Maintenance;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
-import io.redtier.operator.rediscluster.fleet.Demand;
 import io.redtier.operator.rediscluster.fleet.FleetMember;
-import io.redtier.operator.rediscluster.fleet.FleetRollouts;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -25,8 +22,10 @@ import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.KubernetesFaults;
+import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.observation.UnreadyNodes;
 import io.redtier.operator.rediscluster.placement.SpreadStep;
+import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.replacement.PodReplacements;
 import io.redtier.operator.rediscluster.replacement.PodReplacements.Decision;
 import io.redtier.operator.rediscluster.replacement.RolloutFacts;
@@ -43,10 +42,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the facts for {@link PodReplacements}, and keeps the RedisCluster's place in the fleet's queue. Thread-safe. */
+/** Collects the facts for {@link PodReplacements}, and resizes pods in place. Thread-safe. */
 @Singleton
 final class RolloutStep {
 
@@ -55,20 +55,17 @@ final class RolloutStep {
     private final SpreadStep spread;
     private final InPlaceResize resize;
     private final RejectedPods rejected;
-    private final FleetRollouts fleet;
     private final PlanExecution execution;
     private final UnreadyNodes unreadyNodes = new UnreadyNodes();
 
     RolloutStep(
             ClusterMemory memory,
             RejectedPods rejected,
-            FleetRollouts fleet,
             PlanExecution execution,
             EventRecorder events,
             Clock clock,
             OperatorConfig config) {
         this.rejected = rejected;
-        this.fleet = fleet;
         this.execution = execution;
         this.clock = clock;
         this.progressDeadline = config.rediscluster().progressDeadline();
@@ -77,93 +74,64 @@ final class RolloutStep {
                 memory, clock, (cluster, message) -> events.record(cluster, ClusterEvent.POD_RESIZED, message));
     }
 
-    void recallFleetPlace(Reconciliation pass) {
-        pass.mayRoll = fleet.mayRoll(pass.cluster, pass.context.getPrimaryCache()::list);
-    }
+    /** @param spreads whether the plan only improves the spread of the pods */
+    record Replacements(ClusterState state, boolean spreads) {}
 
-    void updateFleetPlace(Reconciliation pass) {
-        Demand demand = FleetMember.of(pass.cluster, pass.context.getSecondaryResources(StatefulSet.class))
-                .demand(
-                        pass.state,
-                        pass.spec.window(),
-                        pass.observed.error().isEmpty(),
-                        clock.instant().minus(progressDeadline));
-        fleet.update(pass.cluster, demand, pass.context.getPrimaryCache()::list);
-    }
-
-    void reportFleetPlace(Reconciliation pass) {
-        Optional<StatusCondition> condition = fleet.condition(pass.cluster);
-        pass.status.add(condition);
-        pass.status.edit(
-                status -> status.setRolloutHalt(fleet.halt(pass.cluster).orElse(null)));
-        if (!pass.mayRoll
-                && condition
-                        .filter(one -> one.is(FleetRolloutPending.ROLLING_OUT))
-                        .isPresent()) {
-            pass.repeatWithin(Duration.ofSeconds(1));
-        }
-    }
-
-    void reportMaintenance(Reconciliation pass) {
-        pass.status.add(MaintenanceStep.condition(
-                pass.cluster, pass.spec.window(), pass.state.observation().deferred()));
-    }
-
-    void planReplacements(Reconciliation pass) {
+    Replacements plan(Reconciliation pass, EffectiveSpec spec, Applied applied) {
         ReplacementCheck check = ReplacementCheck.of(pass.cluster, pass.context);
-        RolloutFacts facts = facts(pass, check);
+        RolloutFacts facts = facts(pass, spec, applied, check);
         Decision decision = PodReplacements.decide(facts, clock.instant());
         Optional<BlockingError> resizing = facts.resized().pending();
-        boolean podsStart = decision.update().troubles().isEmpty();
+        ModeChange.Wait wait = decision.update().troubles().isEmpty() ? applied.replicasWait() : ModeChange.Wait.NONE;
         // The remark about StorageClasses is permanent, and must not hide a rejection.
-        Optional<BlockingError> error = pass.error
+        Optional<BlockingError> error = applied.error()
                 .filter(found -> found.reason() != ConfigurationApplied.VOLUMES_OF_ANOTHER_CLASS)
                 .or(() -> rejection(pass.cluster, check, decision.rejections(), pass.context))
-                .or(() -> pass.forkWait.filter(any -> podsStart).map(wait -> wait.describe(resizing)))
+                .or(() -> wait.fork().map(fork -> fork.describe(resizing)))
                 .or(() -> resizing)
-                .or(() -> pass.modeChange.filter(any -> podsStart))
-                .or(() -> pass.error);
-        pass.state = decision.state().withError(error).with(faults(pass, decision.state()));
-        pass.spreads = decision.moves();
+                .or(wait::step)
+                .or(applied::error);
+        return new Replacements(
+                decision.state().withError(error).with(faults(pass, applied.observed(), decision.state())),
+                decision.moves());
     }
 
-    /** A restart that was refused does not use up the pod's move. */
-    void recordMove(Reconciliation pass) {
-        if (pass.spreads) {
-            pass.executed.done().forEach(step -> spread.done(pass.cluster, step));
-        }
+    /** Records the executed steps of a plan that improves the spread. A refused restart does not use up the pod's move. */
+    void recordMoves(RedisCluster cluster, List<Step> done) {
+        done.forEach(step -> spread.done(cluster, step));
     }
 
-    private RolloutFacts facts(Reconciliation pass, ReplacementCheck check) {
+    private RolloutFacts facts(Reconciliation pass, EffectiveSpec spec, Applied applied, ReplacementCheck check) {
+        Observed observed = applied.observed();
         RedisCluster cluster = pass.cluster;
         Context<RedisCluster> context = pass.context;
-        Maintenance maintenance = pass.spec.maintenance();
+        Maintenance maintenance = spec.maintenance();
         Set<StatefulSet> sets = context.getSecondaryResources(StatefulSet.class);
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         Rollout rollout = Rollout.of(cluster, sets, pods, context);
         ResizeResult resized = ClusterPods.redisSet(cluster, sets)
-                .map(set -> resize(pass, set, pods, rollout.rollingUpdate().data()))
+                .map(set -> resize(
+                        pass, spec, observed, set, pods, rollout.rollingUpdate().data()))
                 .orElse(ResizeResult.NONE);
         return new RolloutFacts(
                 cluster,
-                pass.observed.nodes(),
-                pass.observed.pods().ready(),
+                observed.nodes(),
+                observed.pods().ready(),
                 rollout,
                 new RolloutFacts.Timing(
                         maintenance.window(),
                         maintenance.topology(),
                         maintenance.changes(cluster, context),
                         progressDeadline,
-                        pass.mayRoll ? Optional.empty() : Optional.of(FleetMember.of(cluster, sets))),
+                        applied.mayRoll() ? Optional.empty() : Optional.of(FleetMember.of(cluster, sets))),
                 new ResizeResult(
-                        resized.kept(),
-                        resized.pending(),
-                        resized.approval().filter(any -> !pass.spec.holdsReplicas())),
+                        resized.kept(), resized.pending(), resized.approval().filter(any -> !spec.holdsReplicas())),
                 DataVolumes.deletedClaims(cluster, context.getSecondaryResources(PersistentVolumeClaim.class)),
-                new RolloutLookups(pass, check, spread, execution, rollout.rollingUpdate(), clock.instant()));
+                new RolloutLookups(
+                        pass, observed.pods(), check, spread, execution, rollout.rollingUpdate(), clock.instant()));
     }
 
-    private KubernetesFaults faults(Reconciliation pass, ClusterState state) {
+    private KubernetesFaults faults(Reconciliation pass, Observed observed, ClusterState state) {
         Set<Pod> pods = pass.context.getSecondaryResources(Pod.class);
         Set<String> primaries = state.observation().primaries();
         if (ClientAccess.terminating(pods, primaries).findAny().isPresent()) {
@@ -171,16 +139,22 @@ final class RolloutStep {
         }
         return new KubernetesFaults(
                 state.faults().deletedClaims(),
-                unreadyNodes.describe(pass.observed.pods(), pass.context.getClient()),
+                unreadyNodes.describe(observed.pods(), pass.context.getClient()),
                 ClientAccess.wrongSelector(
                                 pass.cluster, pass.context.getSecondaryResources(Service.class), pods, primaries)
                         .or(() -> ClientAccess.slowShutdown(pods, primaries, clock.instant())));
     }
 
-    private ResizeResult resize(Reconciliation pass, StatefulSet set, Set<Pod> pods, RollingSet rolling) {
-        ClusterObservation nodes = pass.observed.nodes();
-        Set<String> forking = new HashSet<>(pass.forkRoom().lacking().keySet());
-        if (!pass.spec.holdsReplicas()) {
+    private ResizeResult resize(
+            Reconciliation pass,
+            EffectiveSpec spec,
+            Observed observed,
+            StatefulSet set,
+            Set<Pod> pods,
+            RollingSet rolling) {
+        ClusterObservation nodes = observed.nodes();
+        Set<String> forking = new HashSet<>(pass.forkRoom(observed).lacking().keySet());
+        if (!spec.holdsReplicas()) {
             forking.retainAll(pass.cluster.getSpec().getReplicas() > 0 ? nodes.primaries() : Set.of());
         }
         return resize.apply(
@@ -192,7 +166,7 @@ final class RolloutStep {
                         pass.context.getSecondaryResources(PersistentVolumeClaim.class),
                         nodes.onlyCopies(),
                         nodes.topology().sole(),
-                        new ResizeSubject.Forks(forking, pass.spec.holdsReplicas())),
+                        new ResizeSubject.Forks(forking, spec.holdsReplicas())),
                 pass.context.getClient());
     }
 

@@ -3,9 +3,11 @@ package io.redtier.operator.rediscluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.dependent.managed.DefaultManagedWorkflowAndDependentResourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.dependent.managed.ManagedWorkflowAndDependentResourceContext;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.inputs.ClusterAccess;
+import io.redtier.operator.rediscluster.model.ExternalHost;
+import io.redtier.operator.rediscluster.model.PasswordSources;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -26,8 +28,6 @@ public final class ReconciliationContext {
     @SuppressWarnings("unchecked")
     public static Context<RedisCluster> with(
             Optional<KubernetesClient> client, RedisCluster cluster, HasMetadata... objects) {
-        ManagedWorkflowAndDependentResourceContext workflow =
-                new DefaultManagedWorkflowAndDependentResourceContext<>(null, cluster, null);
         return (Context<RedisCluster>) Proxy.newProxyInstance(
                 Context.class.getClassLoader(), new Class<?>[] {Context.class}, (proxy, method, arguments) -> {
                     if (method.isDefault()) {
@@ -36,13 +36,18 @@ public final class ReconciliationContext {
                     return switch (method.getName()) {
                         case "getSecondaryResources" -> of((Class<?>) arguments[0], objects);
                         case "getSecondaryResourcesAsStream" -> of((Class<?>) arguments[0], objects).stream();
-                        case "managedWorkflowAndDependentResourceContext" -> workflow;
                         case "getPrimaryResource" -> cluster;
                         case "getClient" ->
                             client.orElseThrow(() -> new UnsupportedOperationException(method.toString()));
                         default -> throw new UnsupportedOperationException(method.toString());
                     };
                 });
+    }
+
+    /** Returns the access of a RedisCluster without users or certificates. */
+    public static ClusterAccess access(RedisCluster cluster, Context<RedisCluster> context) {
+        return new ClusterAccess(
+                PasswordSources.NONE, Optional.empty(), PreparedTls.NONE, ExternalHost.of(cluster, context));
     }
 
     private static Set<Object> of(Class<?> type, HasMetadata... objects) {

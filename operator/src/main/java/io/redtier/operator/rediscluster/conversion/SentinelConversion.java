@@ -90,7 +90,7 @@ public final class SentinelConversion {
     /** Returns the names of the outdated pods that must not be restarted, because a replica is about to take over. */
     public static Set<String> keptPods(RedisCluster cluster, RollingSet redis) {
         return redis.outdated().stream()
-                .filter(pod -> ClusterSpec.hasSentinels(cluster) && redis.replicas() == 1 && !pod.isWreck())
+                .filter(pod -> ClusterSpec.hasSentinels(cluster) && redis.replicas() == 1 && !pod.isOutdatedAndFailed())
                 .map(RollingPod::name)
                 .collect(Collectors.toSet());
     }

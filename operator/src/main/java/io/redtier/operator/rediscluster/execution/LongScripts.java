@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.execution;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.SlowScript;
 import io.redtier.crds.conditions.Reason;
 import io.redtier.crds.conditions.RedisClusterConditions.Degraded;
@@ -12,7 +11,6 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeView;
@@ -36,7 +34,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * once more. Thread-safe.
  */
 @ApplicationScoped
-public class LongScripts implements ConditionSource {
+public class LongScripts {
 
     private static final Logger LOG = Logger.getLogger(LongScripts.class);
 
@@ -109,8 +107,7 @@ public class LongScripts implements ConditionSource {
     }
 
     /** What was found in the last hour; empty when there was nothing. */
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+    public Optional<StatusCondition> report(RedisCluster cluster) {
         return Optional.ofNullable(states.get(cluster.getMetadata().getUid()))
                 .filter(state -> state.reported != null && clock.instant().isBefore(state.reportedAt.plus(REPORTED)))
                 .map(state -> state.reported);

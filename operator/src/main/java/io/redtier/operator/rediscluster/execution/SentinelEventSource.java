@@ -5,7 +5,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.Connections;
@@ -60,10 +59,8 @@ public class SentinelEventSource extends AbstractEventSource<Void, RedisCluster>
     }
 
     /** Stops moving the Service of a paused RedisCluster to a new primary. */
-    public void stopFollowingIfPaused(RedisCluster cluster) {
-        if (ClusterSpec.isPaused(cluster)) {
-            followed.remove(ResourceID.fromResource(cluster));
-        }
+    public void stopFollowing(RedisCluster cluster) {
+        followed.remove(ResourceID.fromResource(cluster));
     }
 
     /** Reconciles a RedisCluster as soon as possible. */

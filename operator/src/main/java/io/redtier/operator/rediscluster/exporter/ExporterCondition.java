@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.exporter;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.MetricsExported;
 import io.redtier.crds.conditions.StatusCondition;
@@ -12,7 +13,6 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.RejectedPods.Rejection;
 import io.redtier.operator.rediscluster.rollout.RollingSet;
@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Condition MetricsExported: whether Prometheus can find the metrics of each node. Thread-safe. */
 @Singleton
-public final class ExporterCondition implements ConditionSource {
+public final class ExporterCondition {
 
     private final PodMonitors monitors;
     private final RejectedPods rejected;
@@ -38,11 +38,14 @@ public final class ExporterCondition implements ConditionSource {
                 config.rediscluster().usersResync());
     }
 
-    /** Also applies the PodMonitor, whose failure is part of the condition. */
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        Optional<String> podMonitor =
-                ClusterSpec.isPaused(cluster) ? Optional.empty() : monitors.apply(cluster, context.getClient());
+    /** Applies the PodMonitor, and returns why that has failed. */
+    public Optional<String> applyMonitor(RedisCluster cluster, KubernetesClient client) {
+        return monitors.apply(cluster, client);
+    }
+
+    /** @param podMonitor the result of {@link #applyMonitor} */
+    public Optional<StatusCondition> report(
+            RedisCluster cluster, Optional<String> podMonitor, Context<RedisCluster> context) {
         if (!ClusterSpec.hasExporter(cluster)) {
             return Optional.empty();
         }

@@ -26,19 +26,18 @@ import io.redtier.operator.PodParts;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
-import io.redtier.operator.rediscluster.resources.AppliedInputs;
-import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
-import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,17 +75,17 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     @Override
-    protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
-        DesiredState state = DesiredState.of(cluster, context);
+    protected StatefulSet desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        DesiredState state = input.state();
         StatefulSet wanted = desired(
                 cluster,
                 settings.exporterImage(),
                 settings.imagePullSecrets().orElse(List.of()),
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live()),
-                ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, context)) : Optional.empty());
+                ClusterSpec.hasPassword(cluster) ? Optional.of(password(cluster, input, context)) : Optional.empty());
         new ResourceFit(
-                        AppliedInputs.track(context, () -> limits.get(cluster)),
+                        input.track(() -> limits.get(cluster)),
                         cluster.getSpec().getExporter().getResources(),
                         FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.EXPORTER);
@@ -94,10 +93,10 @@ public class ExporterStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     /** What the Secret says: a pod that starts before the Secret is written would keep the previous one. */
-    private static String password(RedisCluster cluster, Context<RedisCluster> context) {
+    private static String password(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return Passwords.owned(ClusterNames.usersSecret(cluster), context)
                 .flatMap(secret -> PasswordEntry.read(secret, Owner.EXPORTER.key()))
-                .orElseGet(() -> UserReconciliation.files(context).passwords().of(Owner.EXPORTER));
+                .orElseGet(() -> input.access().userFiles().passwords().of(Owner.EXPORTER));
     }
 
     /**

@@ -12,30 +12,29 @@ import io.redtier.crds.rediscluster.ExternalAccessType;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.admission.FailedCreates;
+import io.redtier.operator.rediscluster.inputs.ClusterAccess;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.ExternalAccessTls;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsGap;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /** Condition ExternallyReachable: whether clients outside Kubernetes can get in. Stateless. */
-@Singleton
-public final class ExternalAccessCondition implements ConditionSource {
+public final class ExternalAccessCondition {
 
     private static final String CHOOSE_TLS =
             "; set tls: {enabled: true}, or tls: {enabled: false} to send passwords and"
                     + " data over other networks unencrypted";
 
-    /** {@return where they get in, as host:port; empty where there is no such place, or not yet} */
-    public static Optional<String> endpoint(RedisCluster cluster, Context<RedisCluster> context) {
-        return ExternalHost.service(cluster, context).flatMap(service -> ExternalHost.of(cluster, context)
-                .map(host -> ExternalAddresses.join(host, port(service))));
+    /** Returns the external address as host:port; empty while there is none. */
+    private ExternalAccessCondition() {}
+
+    public static Optional<String> endpoint(RedisCluster cluster, ClusterAccess access, Context<RedisCluster> context) {
+        return ExternalHost.service(cluster, context)
+                .flatMap(service -> access.externalHost().map(host -> ExternalAddresses.join(host, port(service))));
     }
 
     private static int port(Service service) {
@@ -47,14 +46,14 @@ public final class ExternalAccessCondition implements ConditionSource {
                 .orElse(RedisPorts.REDIS);
     }
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+    public static Optional<StatusCondition> report(
+            RedisCluster cluster, ClusterAccess access, Context<RedisCluster> context) {
         if (cluster.getSpec().getExternalAccess() == null) {
             return Optional.empty();
         }
         boolean redisUsesTls = TlsDirectives.areOn(NodeConfig.inForce(cluster, context));
         return switch (ExternalAccessTls.of(cluster, redisUsesTls, context)) {
-            case AS_SPECIFIED -> reachability(cluster, context);
+            case AS_SPECIFIED -> reachability(cluster, access, context);
             case REQUIRED ->
                 Optional.of(ExternallyReachable.TLS_REQUIRED.with("spec.tls is not set, so the Service "
                         + ClusterNames.external(cluster) + " is not created" + CHOOSE_TLS));
@@ -62,7 +61,7 @@ public final class ExternalAccessCondition implements ConditionSource {
                 Optional.of(ExternallyReachable.TLS_REMOVED.with(
                         false, "spec.tls was removed, so the external access proxy is not started" + CHOOSE_TLS));
             case KEPT ->
-                reachability(cluster, context)
+                reachability(cluster, access, context)
                         .map(state -> ExternallyReachable.TLS_REMOVED.with(
                                 state.truth() == Truth.TRUE,
                                 "spec.tls was removed, but TLS stays on because of spec.externalAccess" + CHOOSE_TLS
@@ -70,10 +69,11 @@ public final class ExternalAccessCondition implements ConditionSource {
         };
     }
 
-    private static Optional<StatusCondition> reachability(RedisCluster cluster, Context<RedisCluster> context) {
+    private static Optional<StatusCondition> reachability(
+            RedisCluster cluster, ClusterAccess access, Context<RedisCluster> context) {
         String name = ClusterNames.external(cluster);
         String namespace = cluster.getMetadata().getNamespace();
-        Optional<String> endpoint = endpoint(cluster, context);
+        Optional<String> endpoint = endpoint(cluster, access, context);
         if (endpoint.isEmpty()) {
             boolean balanced = cluster.getSpec().getExternalAccess().getType() == ExternalAccessType.LoadBalancer;
             return Optional.of(ExternallyReachable.NO_ADDRESS.with(
@@ -83,7 +83,7 @@ public final class ExternalAccessCondition implements ConditionSource {
                             : "no Redis pod is scheduled on a Kubernetes node yet"));
         }
         String host = ExternalAddresses.host(endpoint.get());
-        if (Certificates.files(context).filter(files -> !files.isNamed(host)).isPresent()) {
+        if (access.tls().files().filter(files -> !files.isNamed(host)).isPresent()) {
             return Optional.of(ExternallyReachable.NOT_CERTIFIED.with("the certificate is not valid for " + host
                     + ", so clients reject it; add that host as a subject alternative name"));
         }

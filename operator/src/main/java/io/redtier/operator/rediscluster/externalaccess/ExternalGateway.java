@@ -23,11 +23,11 @@ import io.redtier.operator.image.ImageSettings;
 import io.redtier.operator.image.ProgramConfiguration;
 import io.redtier.operator.image.SidecarImage;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ExternalHost;
-import io.redtier.operator.rediscluster.resources.AppliedInputs;
-import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
@@ -67,12 +67,12 @@ public class ExternalGateway extends OwnedResource<Deployment> {
     }
 
     @Override
-    protected Deployment desired(RedisCluster cluster, Context<RedisCluster> context) {
-        DesiredState state = DesiredState.of(cluster, context);
+    protected Deployment desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        DesiredState state = input.state();
         Deployment wanted = desired(
                 cluster,
                 settings,
-                ExternalHost.of(cluster, context).orElseThrow(),
+                input.access().externalHost().orElseThrow(),
                 outsidePorts(ExternalHost.service(cluster, context)),
                 state.dataPods(),
                 TlsDirectives.areOn(state.config().live())
@@ -80,7 +80,7 @@ public class ExternalGateway extends OwnedResource<Deployment> {
                         : Optional.empty(),
                 TlsPolicy.read(state.config().live()));
         new ResourceFit(
-                        AppliedInputs.track(context, () -> limits.get(cluster)),
+                        input.track(() -> limits.get(cluster)),
                         cluster.getSpec().getExternalAccess().getResources(),
                         SidecarImage.fallback(settings))
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), COMPONENT);

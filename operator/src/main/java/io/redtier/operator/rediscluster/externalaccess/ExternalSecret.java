@@ -6,15 +6,13 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalHost;
-import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.resources.BindingSecret;
 import io.redtier.operator.rediscluster.resources.BindingSecret.Entrance;
-import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import java.util.Map;
@@ -28,13 +26,13 @@ public class ExternalSecret extends OwnedResource<Secret> {
     }
 
     @Override
-    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
-        return Passwords.areBindingsWithheld(context);
+    protected boolean isHeldBack(WorkflowInput input, Context<RedisCluster> context) {
+        return input.access().withholdsBindings();
     }
 
     @Override
-    protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
-        String host = ExternalHost.of(cluster, context).orElseThrow();
+    protected Secret desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        String host = input.access().externalHost().orElseThrow();
         Map<Integer, Integer> ports = ExternalGateway.outsidePorts(ExternalHost.service(cluster, context));
         Map<String, String> entries = BindingSecret.entries(
                 cluster,
@@ -43,9 +41,9 @@ public class ExternalSecret extends OwnedResource<Secret> {
                         ports.getOrDefault(RedisPorts.REDIS, RedisPorts.REDIS),
                         host,
                         ports.getOrDefault(RedisPorts.SENTINEL, RedisPorts.SENTINEL)),
-                BindingSecret.login(cluster, context),
-                TlsDirectives.areOn(DesiredState.of(cluster, context).config().live()),
-                Certificates.files(context).map(TlsFiles::clientEntries).orElse(Map.of()));
+                BindingSecret.login(cluster, input, context),
+                TlsDirectives.areOn(input.state().config().live()),
+                input.access().tls().files().map(TlsFiles::clientEntries).orElse(Map.of()));
         if (!ClusterSpec.isSharded(cluster)) {
             entries.put("read-port", String.valueOf(ports.getOrDefault(ExternalPorts.READ, ExternalPorts.READ)));
         }

@@ -11,9 +11,9 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDep
 import io.redtier.crds.rediscluster.ExternalAccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.network.ServiceOptions;
-import io.redtier.operator.rediscluster.resources.DesiredState;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.OwnedResource;
 import java.util.Objects;
@@ -27,8 +27,8 @@ public class ExternalService extends OwnedResource<Service> {
     }
 
     @Override
-    protected Service desired(RedisCluster cluster, Context<RedisCluster> context) {
-        return desired(cluster, DesiredState.of(cluster, context).dataPods());
+    protected Service desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        return desired(cluster, input.state().dataPods());
     }
 
     /** @param dataPods how many there are */

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.InServiceMesh;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -13,8 +12,6 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.crds.rediscluster.ServiceMesh;
 import io.redtier.operator.mesh.MeshSettings;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +21,7 @@ import java.util.Optional;
  * of the mesh, and one from an earlier operator keeps its pod templates unchanged. The condition records which of the
  * two a RedisCluster is. Pure.
  */
-@Singleton
-public final class MeshMembership implements ConditionSource {
+public final class MeshMembership {
 
     /** The cluster bus identifies Redis nodes by their addresses, and Prometheus is often outside the mesh. */
     private static final MeshSettings SETTINGS = new MeshSettings(
@@ -33,12 +29,9 @@ public final class MeshMembership implements ConditionSource {
             String.valueOf(RedisPorts.CLUSTER_BUS),
             RedisPorts.REDIS + "," + RedisPorts.SENTINEL);
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return condition(cluster);
-    }
-
     /** Returns the setting in effect; empty if the namespace decides. */
+    private MeshMembership() {}
+
     public static Optional<ServiceMesh> of(RedisCluster cluster) {
         List<Condition> before = ClusterSpec.conditions(cluster);
         return Optional.ofNullable(cluster.getSpec().getServiceMesh()).or(() -> Optional.of(ServiceMesh.Excluded)

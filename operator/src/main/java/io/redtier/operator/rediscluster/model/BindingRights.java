@@ -1,13 +1,11 @@
 package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.BindingRestricted;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.BindingUser;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.ClientUser;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,21 +14,15 @@ import java.util.Optional;
  * apps, and all others stay as they are: who uses that Secret may need every right. The Secret, and else the condition,
  * remembers which it is. Pure.
  */
-@Singleton
-public final class BindingRights implements ConditionSource {
-
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return ClusterSpec.hasPassword(cluster)
-                ? Optional.of(condition(cluster, Passwords.boundUser(cluster, context)))
-                : Optional.empty();
-    }
+public final class BindingRights {
 
     /**
      * Whether it is the user for apps.
      *
      * @param bound the user in the binding Secret now, empty text for none; empty while there is no Secret
      */
+    private BindingRights() {}
+
     public static boolean isClient(RedisCluster cluster, Optional<String> bound) {
         List<Condition> before = ClusterSpec.conditions(cluster);
         return Optional.ofNullable(cluster.getSpec().getAuth().getBindingUser())

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
 /** The host by which clients outside Kubernetes reach a RedisCluster. Stateless. */
 public final class ExternalHost {
 
-    /** What was found out in this reconciliation. */
-    private static final String NODE = "redtier.external-node";
-
     private ExternalHost() {}
 
     /** {@return the host, as long as clients are let in and there is one} */
@@ -74,22 +71,15 @@ public final class ExternalHost {
                 .map(ExternalAddresses::host);
     }
 
-    /** Whether a Kubernetes node has the address; where this operator may not look, it is taken to have it still. */
+    /** Returns whether a Kubernetes node has the address, or true if the operator may not list the nodes. */
     private static boolean isNode(String host, Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext()
-                .get(NODE, Boolean.class)
-                .orElseGet(() -> {
-                    boolean found;
-                    try {
-                        found = context.getClient().nodes().list().getItems().stream()
-                                .flatMap(node -> node.getStatus().getAddresses().stream())
-                                .anyMatch(address -> address.getAddress().equals(host));
-                    } catch (KubernetesClientException e) {
-                        found = true;
-                    }
-                    context.managedWorkflowAndDependentResourceContext().put(NODE, found);
-                    return found;
-                });
+        try {
+            return context.getClient().nodes().list().getItems().stream()
+                    .flatMap(node -> node.getStatus().getAddresses().stream())
+                    .anyMatch(address -> address.getAddress().equals(host));
+        } catch (KubernetesClientException e) {
+            return true;
+        }
     }
 
     /** {@return the Service by which they get in, once it is there} */

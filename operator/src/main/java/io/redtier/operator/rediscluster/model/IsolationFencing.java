@@ -1,12 +1,10 @@
 package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.Fencing;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.SentinelSpec;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,16 +12,12 @@ import java.util.Optional;
  * Whether an isolated primary in Sentinel mode rejects writes; {@code fence.sh} enforces it. The default is on for a new
  * RedisCluster, and off for one from a version before 1.0.0. The condition records which of the two applies. Pure.
  */
-@Singleton
-public final class IsolationFencing implements ConditionSource {
+public final class IsolationFencing {
 
     /** The name of the connection over which the operator queries a Redis node. {@code fence.sh} looks for it. */
     public static final String OPERATOR_CLIENT = "redtier-operator";
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return condition(cluster);
-    }
+    private IsolationFencing() {}
 
     public static boolean isOn(RedisCluster cluster) {
         // Without replicas no failover can discard writes, and sentinels that are still starting would look like a

@@ -23,10 +23,6 @@ public final class Passwords {
     /** The entry of the Secret {@code <name>-auth}, and the file in pods, with an administrator other than default. */
     public static final String USERNAME_KEY = "username";
 
-    private static final String GIVEN = "redtier.given-password";
-    private static final String REMEMBERED = "redtier.remembered-password";
-    private static final String WITHHELD = "redtier.bindings-withheld";
-
     private Passwords() {}
 
     /** Returns the name of the user with all permissions, whose password {@link #of} returns. */
@@ -34,21 +30,22 @@ public final class Passwords {
         return ClusterSpec.restrictsDefaultUser(cluster) ? AuthSpec.ADMINISTRATOR : DEFAULT_USER;
     }
 
-    /** Returns the password that {@link #findGiven} has found in this reconciliation. */
-    public static Optional<String> given(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext().get(GIVEN, String.class);
+    /** The password in {@code spec.auth.passwordSecretRef}, or why it is unusable; neither if the field is not set. */
+    public record Given(Optional<String> password, Optional<BlockingError> error) {
+        private static Given invalid(BlockingError error) {
+            return new Given(Optional.empty(), Optional.of(error));
+        }
+
+        @Override
+        public String toString() {
+            return "Given"; // never the password
+        }
     }
 
-    /**
-     * Looks for the password that the user gives and keeps it for {@link #of} in this reconciliation.
-     *
-     * @return what is wrong with it and what to do; empty when nothing is, or when the user gives none
-     */
-    public static Optional<BlockingError> findGiven(
-            RedisCluster cluster, ReferencedSecrets secrets, Context<RedisCluster> context) {
+    public static Given findGiven(RedisCluster cluster, ReferencedSecrets secrets) {
         SecretKeyRef ref = cluster.getSpec().getAuth().getPasswordSecretRef();
         if (!ClusterSpec.hasPassword(cluster) || ref == null) {
-            return Optional.empty();
+            return new Given(Optional.empty(), Optional.empty());
         }
         String namespace = cluster.getMetadata().getNamespace();
         String name = ref.getName();
@@ -56,7 +53,7 @@ public final class Passwords {
         Secret secret = secrets.get(cluster, name);
         if (secret != null && !PasswordConsent.isGiven(cluster, ref, secret)) {
             secrets.forget(cluster);
-            return Optional.of(new BlockingError(
+            return Given.invalid(new BlockingError(
                     ConfigurationApplied.SECRET_NOT_ALLOWED,
                     PasswordConsent.objection(cluster, "spec.auth.passwordSecretRef", ref)));
         }
@@ -65,7 +62,7 @@ public final class Passwords {
                 "kubectl create secret generic " + name + " -n " + namespace + " --from-literal=" + key + "=<password>";
         if (password.isEmpty()) {
             secrets.forget(cluster);
-            return Optional.of(new BlockingError(
+            return Given.invalid(new BlockingError(
                     ConfigurationApplied.SECRET_MISSING,
                     "spec.auth.passwordSecretRef: "
                             + (secret == null
@@ -75,38 +72,31 @@ public final class Passwords {
         }
         if (!PasswordEntry.isUsable(password.get())) {
             secrets.forget(cluster);
-            return Optional.of(new BlockingError(
+            return Given.invalid(new BlockingError(
                     ConfigurationApplied.PASSWORD_REFUSED,
                     "spec.auth.passwordSecretRef: the password under " + key + " in the Secret " + name
                             + " begins or ends with a space, or contains a line break or another control "
                             + "character, which files and scripts would drop; replace it: " + create
                             + " --dry-run=client -o yaml | kubectl apply -f -"));
         }
-        context.managedWorkflowAndDependentResourceContext().put(GIVEN, password.get());
-        return Optional.empty();
+        return new Given(password, Optional.empty());
     }
 
     /**
-     * The password of the administrator, or empty when Redis asks for none or the Secret of the operator is not there
-     * yet. Where the user gives it, {@link #findGiven} must have found it in the same reconciliation. When its Secret
-     * is gone, that of the users still says with which one the nodes run, or the binding of an earlier operator.
+     * Returns the administrator's password; empty if Redis requires none, or if it is not generated yet. If its Secret is
+     * deleted, the users' Secret or a binding Secret still has the password with which the Redis nodes run.
      */
-    public static Optional<String> of(RedisCluster cluster, Context<RedisCluster> context) {
+    public static Optional<String> of(RedisCluster cluster, PasswordSources sources, Context<RedisCluster> context) {
         if (!ClusterSpec.hasPassword(cluster)) {
             return Optional.empty();
         }
         Optional<String> current = ClusterSpec.generatesPassword(cluster)
                 ? owned(ClusterNames.authSecret(cluster), context).flatMap(Passwords::read)
-                : given(context);
+                : sources.given();
         return current.or(() -> owned(ClusterNames.usersSecret(cluster), context)
                         .flatMap(secret -> PasswordEntry.read(secret, DEFAULT_USER)))
                 .or(() -> inBindings(cluster, administrator(cluster), context))
-                .or(() -> context.managedWorkflowAndDependentResourceContext().get(REMEMBERED, String.class));
-    }
-
-    /** Sets the password that {@link #of} returns in this reconciliation if no Secret has one. */
-    public static void fallBackTo(String password, Context<RedisCluster> context) {
-        context.managedWorkflowAndDependentResourceContext().put(REMEMBERED, password);
+                .or(sources::remembered);
     }
 
     /** Returns the password of a user from the binding Secret, or from that for external clients. */
@@ -139,17 +129,6 @@ public final class Passwords {
                             + " If this persists, check that the Secret is not immutable, and that no admission"
                             + " policy denies the update"));
         }
-    }
-
-    /** Keeps the binding Secrets from being written in this reconciliation, which has yet to send a password to the nodes. */
-    public static void withholdBindings(Context<RedisCluster> context) {
-        context.managedWorkflowAndDependentResourceContext().put(WITHHELD, true);
-    }
-
-    public static boolean areBindingsWithheld(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext()
-                .get(WITHHELD, Boolean.class)
-                .isPresent();
     }
 
     /** The user in the binding Secret, empty text for none; empty while there is no Secret. */

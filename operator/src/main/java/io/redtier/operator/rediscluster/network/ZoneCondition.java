@@ -8,8 +8,6 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.ReplicaReads;
 import io.redtier.operator.Labels;
 import io.redtier.operator.network.Zones;
-import io.redtier.operator.rediscluster.model.ConditionSource;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,12 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reports whether {@code replicaReads: PreferSameZone} can take effect. Thread-safe. */
-@Singleton
-public final class ZoneCondition implements ConditionSource {
+public final class ZoneCondition {
 
     private final Zones zones = Zones.expected();
 
-    @Override
     public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
         if (cluster.getSpec().getReplicaReads() != ReplicaReads.PreferSameZone) {
             return Optional.empty();

@@ -1,25 +1,21 @@
 package io.redtier.operator.rediscluster.observation;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.SmallBacklog;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.ReplicationBuffers;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
-import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
 /** The condition SmallBacklog, which exists while the operator leaves the backlog at a server's default that is too low. Pure. */
-@Singleton
-public final class BacklogCondition implements ConditionSource {
+public final class BacklogCondition {
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        Observed observed = Observed.of(context);
+    private BacklogCondition() {}
+
+    public static Optional<StatusCondition> of(RedisCluster cluster, Observed observed) {
         return observed.configured()
                 .accepted()
                 .flatMap(config -> of(

@@ -18,11 +18,10 @@ import io.redtier.compiler.directives.RefusedDirectives;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.Passwords;
-import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.ServerRefusal;
@@ -49,11 +48,10 @@ public final class BlockingErrors {
 
     private BlockingErrors() {}
 
-    /** What a person has to correct before the spec can be applied; until then what was applied earlier stays. */
+    /** Returns what a user has to correct before the spec can be applied. The previous spec stays in effect meanwhile. */
     static Optional<BlockingError> inSpec(
-            RedisCluster cluster, ReferencedSecrets secrets, Context<RedisCluster> context) {
+            RedisCluster cluster, Optional<BlockingError> password, Context<RedisCluster> context) {
         Map<String, String> refused = RefusedDirectives.in(ClusterSpec.config(cluster));
-        Optional<BlockingError> password = Passwords.findGiven(cluster, secrets, context);
         if (!refused.isEmpty()) {
             return Optional.of(new BlockingError(
                     ConfigurationApplied.REFUSED,
@@ -67,16 +65,16 @@ public final class BlockingErrors {
     }
 
     /**
-     * Applies everything that belongs to the cluster, and says what was not taken. A failure stops nothing else: a
-     * primary that changes meanwhile must be followed whether a ConfigMap can be written or not.
+     * Runs the workflow, and returns its failure. A failure stops nothing else, because the operator must follow a new primary
+     * even if it cannot write a ConfigMap.
      */
-    public static Optional<BlockingError> applying(RedisCluster cluster, Context<RedisCluster> context) {
+    public static Optional<BlockingError> applying(WorkflowInput input, Context<RedisCluster> context) {
         try {
-            context.managedWorkflowAndDependentResourceContext().reconcileManagedWorkflow();
+            input.runWorkflow(context);
             return Optional.empty();
         } catch (AggregatedOperatorException e) {
             Collection<Exception> failures = e.getAggregatedExceptions().values();
-            return Optional.of(nameConflict(failures, cluster, context.getClient())
+            return Optional.of(nameConflict(failures, input.cluster(), context.getClient())
                     .or(() -> refusal(failures))
                     .orElseGet(() -> failure(e)));
         }

@@ -4,8 +4,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.connection.Transport;
-import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.redis.LoadedTrust;
 import io.redtier.operator.rediscluster.redis.ServedCertificates;
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Observes which certificates the pods present and which CAs they trust, for the next step of a change of trust. Thread-safe. */
 @Singleton
-public final class CertificateObservation implements ConditionSource {
+public final class CertificateObservation {
 
     private final Certificates certificates;
     private final ServedCertificates served;
@@ -37,12 +35,15 @@ public final class CertificateObservation implements ConditionSource {
         this.clock = clock;
     }
 
-    /** Records the observation, and returns the condition CertificatesValid; empty without TLS. */
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        Observed seen = Observed.of(context);
+    /**
+     * Records the observation, and returns the condition CertificatesValid; empty without TLS.
+     *
+     * @param loadsTrust whether the Redis nodes are made to load new CAs first
+     */
+    public Optional<StatusCondition> report(
+            RedisCluster cluster, Observed seen, boolean loadsTrust, Context<RedisCluster> context) {
         Optional<TlsFiles> wanted =
-                Certificates.files(context).filter(files -> seen.config().speaksTls(seen.configured()));
+                seen.access().tls().files().filter(files -> seen.config().speaksTls(seen.configured()));
         Optional<Transport.Tls> tls = seen.credentials().transport().tls();
         if (wanted.isEmpty() || tls.isEmpty()) {
             certificates.observed(cluster, ObservedTrust.NOTHING);
@@ -51,7 +52,7 @@ public final class CertificateObservation implements ConditionSource {
         TlsFiles files = wanted.get();
         String uid = cluster.getMetadata().getUid();
         Optional<List<String>> distrusting = files.trustId()
-                .filter(id -> !ClusterSpec.isPaused(cluster))
+                .filter(id -> loadsTrust)
                 .map(id -> Stream.concat(
                                 loaded.load(id, seen.pods().data(), seen.credentials()).stream(),
                                 TlsPods.sentinelsWithout(id, context).stream())

@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.observation;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -72,12 +71,6 @@ public record ClusterState(
             Optional<BlockingError> error, Rollout rollout, ClusterObservation nodes, ClusterPods pods) {
         return new ClusterState(
                 error, rollout, nodes, pods.ready(), Optional.empty(), Optional.empty(), KubernetesFaults.NONE);
-    }
-
-    /** Returns the state in the current reconciliation, for a {@code ConditionSource}. */
-    public static ClusterState of(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext()
-                .getMandatory(ClusterState.class, ClusterState.class);
     }
 
     /** The same after the plan was carried out. */

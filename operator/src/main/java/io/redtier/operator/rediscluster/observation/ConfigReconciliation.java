@@ -27,6 +27,7 @@ import io.redtier.operator.rediscluster.redis.AofRewrites;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsMove;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class ConfigReconciliation {
     private final RedisCluster cluster;
     private final Context<RedisCluster> context;
     private final TlsMove tls;
+    private final PreparedTls certificates;
     private final SortedMap<String, String> inForce;
     private final ObservedNodeConfig readings;
     private final Zones zones;
@@ -59,6 +61,7 @@ public final class ConfigReconciliation {
             RedisCluster cluster,
             Context<RedisCluster> context,
             TlsMove tls,
+            PreparedTls certificates,
             boolean users,
             boolean load,
             Zones zones) {
@@ -66,8 +69,9 @@ public final class ConfigReconciliation {
         this.cluster = cluster;
         this.context = context;
         this.tls = tls;
-        ConfigChange change =
-                NodeConfig.change(cluster, context, tls.on(), DefaultDirectives.initial(cluster), Set.of());
+        this.certificates = certificates;
+        ConfigChange change = NodeConfig.change(
+                cluster, context, tls.on(), certificates, DefaultDirectives.initial(cluster), Set.of());
         this.inForce = change.inForce();
         Set<String> names = new TreeSet<>(change.names());
         names.add(RedisConf.MAXMEMORY);
@@ -94,6 +98,7 @@ public final class ConfigReconciliation {
         this.cluster = other.cluster;
         this.context = other.context;
         this.tls = other.tls;
+        this.certificates = other.certificates;
         this.inForce = other.inForce;
         this.readings = readings;
     }
@@ -165,7 +170,7 @@ public final class ConfigReconciliation {
         List<NodeView> nodes = observation.configurable();
         Set<Pod> all = context.getSecondaryResources(Pod.class);
         DefaultDirectives defaults = NodeConfig.defaults(cluster, context, readings.all());
-        ConfigChange change = NodeConfig.change(cluster, context, tls.on(), defaults, Set.of());
+        ConfigChange change = NodeConfig.change(cluster, context, tls.on(), certificates, defaults, Set.of());
         Map<String, Map<String, String>> byPod = RedisConf.byPod(
                 cluster,
                 MaxMemory.of(cluster, context),
@@ -206,7 +211,7 @@ public final class ConfigReconciliation {
         boolean untried = !synced.asked() && !pods.ready().isEmpty();
         ConfigChange taken = untried
                 ? change.withPreviousDirectives()
-                : NodeConfig.change(cluster, context, tls.on(), defaults, synced.learned())
+                : NodeConfig.change(cluster, context, tls.on(), certificates, defaults, synced.learned())
                         .withEarlierValues(readings.all().values());
         AcceptedConfig untold = defaults.recordIn(AcceptedConfig.of(
                 taken,

@@ -14,6 +14,7 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.PasswordSources;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.resources.PodSpecs;
 import io.redtier.operator.rediscluster.tls.Certificates;
@@ -41,34 +42,42 @@ class LostSecrets {
         this.passwords = memory.slot();
     }
 
-    /**
-     * Returns the Secret with the administrator's password if that is lost. Supplies a remembered password to the reconciliation.
-     *
-     * @param acts whether this operator is the leader
-     */
-    Optional<LostSecret> password(RedisCluster cluster, boolean acts, Context<RedisCluster> context) {
+    /** The generated password with which pods run, or else the Secret that had it; neither if no pod needs it. */
+    record RunningPassword(Optional<String> known, Optional<LostSecret> lost) {
+        static final RunningPassword NONE = new RunningPassword(Optional.empty(), Optional.empty());
+
+        @Override
+        public String toString() {
+            return "RunningPassword"; // never the password
+        }
+    }
+
+    /** @param acts whether this operator is the leader */
+    RunningPassword password(RedisCluster cluster, boolean acts, Context<RedisCluster> context) {
         String uid = cluster.getMetadata().getUid();
         String name = ClusterNames.authSecret(cluster);
         Optional<Pod> pod = podWith(Set.of(name), cluster, context);
         if (pod.isEmpty() || !ClusterSpec.generatesPassword(cluster)) {
             passwords.remove(uid);
-            return Optional.empty();
+            return RunningPassword.NONE;
         }
-        Optional<String> known = Passwords.of(cluster, context).or(() -> Optional.ofNullable(passwords.get(uid)));
+        Optional<String> known = Passwords.of(
+                cluster, new PasswordSources(Optional.empty(), Optional.ofNullable(passwords.get(uid))), context);
         if (known.isPresent()) {
-            Passwords.fallBackTo(known.get(), context);
             if (acts) {
                 passwords.put(uid, known.get());
             }
-            return Optional.empty();
+            return new RunningPassword(known, Optional.empty());
         }
         List<String> keys = ClusterSpec.restrictsDefaultUser(cluster)
                 ? List.of(ClusterNames.PASSWORD_KEY, Passwords.USERNAME_KEY)
                 : List.of(ClusterNames.PASSWORD_KEY);
         Secret live = live(name, cluster, context);
         return isManaged(live, cluster)
-                ? Optional.empty()
-                : Optional.of(new LostSecret(name, "Opaque", pod.get(), PodSpecs.AUTH_PATH, keys, live != null));
+                ? RunningPassword.NONE
+                : new RunningPassword(
+                        Optional.empty(),
+                        Optional.of(new LostSecret(name, "Opaque", pod.get(), PodSpecs.AUTH_PATH, keys, live != null)));
     }
 
     /** Returns the Secret with the certificate of the Redis pods if that is lost together with its CA. */

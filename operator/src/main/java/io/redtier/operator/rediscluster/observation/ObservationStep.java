@@ -10,12 +10,15 @@ import io.redtier.operator.connection.Transport;
 import io.redtier.operator.network.Zones;
 import io.redtier.operator.rediscluster.autoscaling.PeakMeter;
 import io.redtier.operator.rediscluster.execution.PlanExecution;
+import io.redtier.operator.rediscluster.inputs.ClusterAccess;
 import io.redtier.operator.rediscluster.maintenance.Disruption;
 import io.redtier.operator.rediscluster.maintenance.MaintenanceWindow;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.rediscluster.redis.ClusterCredentials;
 import io.redtier.operator.rediscluster.redis.ObservedNodeConfig;
@@ -23,11 +26,14 @@ import io.redtier.operator.rediscluster.redis.TopologyObserver;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.rollout.Rollout;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import io.redtier.operator.rediscluster.tls.TlsMove;
 import io.redtier.operator.rediscluster.users.UserReconciliation;
+import io.redtier.operator.rediscluster.users.UserSetup;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Observes a RedisCluster: its spec, its pods, and what each node says. Thread-safe. */
@@ -66,18 +72,18 @@ public final class ObservationStep {
     }
 
     /**
-     * Observed state of a RedisCluster, as one step of a reconciliation passes it to the next.
+     * The observed state of a RedisCluster.
      *
-     * @param error what keeps the spec from being applied; empty when nothing does
-     * @param credentials for its nodes
-     * @param config compares Redis' directives
-     * @param configured what the nodes made of these
-     * @param needsCopies whether a rollout needs the replicas that the spec asks for no more
-     * @param pods its pods
-     * @param nodes what follows from what their nodes say
+     * @param error what keeps the spec from being applied
+     * @param credentials with which the operator connects to the Redis nodes
+     * @param config compares the directives of the Redis nodes with the spec
+     * @param configured the result of setting those directives
+     * @param needsCopies whether a rolling update needs the replicas that the spec removes
+     * @param nodes the replies of the Redis nodes and sentinels, and the plan that follows from them
      */
     public record Observed(
             Optional<BlockingError> error,
+            ClusterAccess access,
             ClusterCredentials credentials,
             ConfigReconciliation config,
             ConfigReconciliation.Result configured,
@@ -85,17 +91,20 @@ public final class ObservationStep {
             ClusterPods pods,
             ClusterObservation nodes) {
 
-        /** Returns the observation of the current reconciliation, for a {@code ConditionSource}. */
-        public static Observed of(Context<RedisCluster> context) {
-            return context.managedWorkflowAndDependentResourceContext().getMandatory(Observed.class, Observed.class);
-        }
-
         public NodeAnswers answers() {
             return new NodeAnswers(credentials, pods, needsCopies, config.readings(), nodes);
         }
 
         public Observed with(ConfigReconciliation.Result result) {
-            return new Observed(error, credentials, config, result, needsCopies, pods, nodes);
+            return new Observed(error, access, credentials, config, result, needsCopies, pods, nodes);
+        }
+
+        public Observed with(ClusterObservation other) {
+            return new Observed(error, access, credentials, config, configured, needsCopies, pods, other);
+        }
+
+        private Observed with(ClusterAccess other) {
+            return new Observed(error, other, credentials, config, configured, needsCopies, pods, nodes);
         }
     }
 
@@ -105,13 +114,16 @@ public final class ObservationStep {
             MaintenanceWindow window,
             Optional<NodeAnswers> recent,
             Context<RedisCluster> context) {
-        // What the nodes hold says how many of them may go, and what they make of a change whether it goes on.
         Observed seen = observe(cluster, Rollout.of(cluster, context).needsCopies(), true, window, recent, context);
-        users.keepLostPasswords(cluster, seen.pods(), seen.config().readings(), context);
-        return seen;
+        ClusterAccess access = seen.access();
+        List<String> acl = seen.pods().data().stream()
+                .flatMap(pod -> seen.config().readings().users(pod.name()).orElse(List.of()).stream())
+                .toList();
+        return seen.with(access.with(access.users()
+                .map(setup -> users.keepLostPasswords(cluster, setup, access.passwords(), acl, context))));
     }
 
-    /** The same for an operator that does not act yet: whatever takes long the first time is done then. */
+    /** Observes for an operator that is not the leader, so that its first reconciliation as the leader is fast. */
     public void warmUp(RedisCluster cluster, Context<RedisCluster> context) {
         try {
             observe(cluster, false, false, MaintenanceWindow.ALWAYS, Optional.empty(), context);
@@ -129,28 +141,37 @@ public final class ObservationStep {
             MaintenanceWindow window,
             Optional<NodeAnswers> recent,
             Context<RedisCluster> context) {
-        Optional<BlockingError> error = validation.error(cluster, acts, context);
-        users.prepare(cluster, acts, error.isPresent(), context);
+        Optional<String> externalHost = ExternalHost.of(cluster, context);
+        SpecValidation.Validated spec = validation.validate(cluster, acts, externalHost, context);
+        Optional<BlockingError> error = spec.error();
+        Optional<UserSetup> setup = users.prepare(cluster, acts, error.isPresent(), spec.passwords(), context);
+        ClusterAccess access = new ClusterAccess(spec.passwords(), setup, spec.tls(), externalHost);
         TlsMove tls =
                 NodeConfig.tls(cluster, window.allows(Disruption.TLS_SWITCH), context, clock.instant(), fileRefresh);
-        ClusterCredentials credentials = users.credentials(cluster, context).by(transport(cluster, tls, context));
-        boolean readsUsers = acts && users.isDue(cluster, pods(cluster, context), context);
+        ClusterCredentials credentials = UserReconciliation.credentials(cluster, setup, spec.passwords(), context)
+                .by(transport(cluster, tls, spec.tls()));
+        boolean readsUsers = acts
+                && !ClusterSpec.isPaused(cluster)
+                && setup.isPresent()
+                && users.isDue(cluster, setup.get().plan(), pods(cluster, context));
         boolean readsLoad = cluster.getSpec().getAutoscaling() != null
                 || acts && peaks.isDue(cluster.getMetadata().getUid());
-        ConfigReconciliation config = new ConfigReconciliation(cluster, context, tls, readsUsers, readsLoad, zones);
+        ConfigReconciliation config =
+                new ConfigReconciliation(cluster, context, tls, spec.tls(), readsUsers, readsLoad, zones);
         return recent.filter(answers -> error.isEmpty()
                         && answers.needsCopies() == needsCopies
                         && answers.credentials().equals(credentials)
                         && answers.readings().hasDirectivesOf(config.readings()))
                 .map(answers -> new Observed(
                         error,
+                        access,
                         credentials,
                         config.with(answers.readings()),
                         ConfigReconciliation.Result.none(),
                         needsCopies,
                         answers.pods(),
                         answers.nodes()))
-                .orElseGet(() -> observe(cluster, error, credentials, config, needsCopies, context));
+                .orElseGet(() -> query(cluster, error, access, credentials, config, needsCopies, context));
     }
 
     /** Asks the same pods again, but not for their users or their load. No object may have changed since. */
@@ -168,13 +189,21 @@ public final class ObservationStep {
         return new NodeAnswers(earlier.credentials(), earlier.pods(), earlier.needsCopies(), readings, nodes);
     }
 
-    /**
-     * While an error blocks the spec, plans are made for the one that was applied last; on retained volumes by what is
-     * noted of them.
-     */
-    public Observed observe(
+    /** Queries the Redis nodes again in the same reconciliation, to plan for another spec or error. */
+    public Observed observeAgain(
             RedisCluster cluster,
             Optional<BlockingError> error,
+            boolean needsCopies,
+            Observed earlier,
+            Context<RedisCluster> context) {
+        return query(cluster, error, earlier.access(), earlier.credentials(), earlier.config(), needsCopies, context);
+    }
+
+    /** While an error blocks the spec, the plan follows the spec that was applied last. Retained volumes name their primary. */
+    private Observed query(
+            RedisCluster cluster,
+            Optional<BlockingError> error,
+            ClusterAccess access,
             ClusterCredentials credentials,
             ConfigReconciliation config,
             boolean needsCopies,
@@ -192,7 +221,8 @@ public final class ObservationStep {
                 execution.blockedSlots(cluster.getMetadata().getUid()),
                 startGrace,
                 config.readings());
-        return new Observed(error, credentials, config, ConfigReconciliation.Result.none(), needsCopies, pods, nodes);
+        return new Observed(
+                error, access, credentials, config, ConfigReconciliation.Result.none(), needsCopies, pods, nodes);
     }
 
     private ClusterPods pods(RedisCluster cluster, Context<RedisCluster> context) {
@@ -204,9 +234,10 @@ public final class ObservationStep {
                 pod -> zones.of(pod, context.getClient()));
     }
 
-    private static Transport transport(RedisCluster cluster, TlsMove tls, Context<RedisCluster> context) {
+    private static Transport transport(RedisCluster cluster, TlsMove tls, PreparedTls certificates) {
         String host = ClusterNames.host(cluster, ClusterNames.primary(cluster));
-        return Certificates.files(context)
+        return certificates
+                .files()
                 .filter(files -> tls.on() || tls.since().isPresent())
                 .map(files -> Transport.tls(files.trusted(), host, files.identity()))
                 .map(secure -> tls.since().isPresent() ? secure.orPlain() : secure)

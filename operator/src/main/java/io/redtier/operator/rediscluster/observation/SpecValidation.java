@@ -7,9 +7,12 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.apiclient.UnreadableFields;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.PasswordSources;
+import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateCheck;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
@@ -39,21 +42,25 @@ final class SpecValidation {
                 new PodTemplateCheck(memory, clock, config.rediscluster().usersResync());
     }
 
-    /** Returns the first error, and prepares the certificates and the password for the rest of the reconciliation. */
-    Optional<BlockingError> error(RedisCluster cluster, boolean acts, Context<RedisCluster> context) {
+    /** The first error of a spec, and the password and certificates that were read to find it. */
+    record Validated(Optional<BlockingError> error, PasswordSources passwords, PreparedTls tls) {}
+
+    Validated validate(
+            RedisCluster cluster, boolean acts, Optional<String> externalHost, Context<RedisCluster> context) {
         Optional<LostSecret> lostCertificate = lostSecrets.certificate(cluster, context);
-        List<LostSecret> lost = Stream.concat(
-                        lostSecrets.password(cluster, acts, context).stream(), lostCertificate.stream())
-                .toList();
-        Optional<BlockingError> certificate =
-                lostCertificate.isPresent() ? Optional.empty() : certificates.prepare(cluster, acts, context);
-        // This also finds the password, which the observation needs.
-        Optional<BlockingError> inSpec = BlockingErrors.inSpec(cluster, secrets, context);
-        return UnreadableFields.problem(cluster)
+        LostSecrets.RunningPassword running = lostSecrets.password(cluster, acts, context);
+        List<LostSecret> lost =
+                Stream.concat(running.lost().stream(), lostCertificate.stream()).toList();
+        PreparedTls tls = lostCertificate.isPresent()
+                ? PreparedTls.NONE
+                : certificates.prepare(cluster, acts, externalHost, context);
+        Passwords.Given given = Passwords.findGiven(cluster, secrets);
+        Optional<BlockingError> error = UnreadableFields.problem(cluster)
                 .map(problem -> new BlockingError(ConfigurationApplied.UNREADABLE, problem))
                 .or(() -> LostSecret.error(cluster, lost))
-                .or(() -> inSpec)
-                .or(() -> certificate)
+                .or(() -> BlockingErrors.inSpec(cluster, given.error(), context))
+                .or(tls::error)
                 .or(() -> podTemplates.error(cluster, context.getClient()));
+        return new Validated(error, new PasswordSources(given.password(), running.known()), tls);
     }
 }

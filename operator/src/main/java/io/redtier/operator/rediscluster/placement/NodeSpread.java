@@ -1,6 +1,5 @@
 package io.redtier.operator.rediscluster.placement;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.PodsSpread;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.StatusCondition;
@@ -10,10 +9,7 @@ import io.redtier.crds.rediscluster.Spread;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.PodRef;
-import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
-import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,8 +25,7 @@ import java.util.stream.Stream;
  * Condition PodsSpread: whether any one Kubernetes node can fail without a loss of data or of automatic failover. Its
  * messages never advise deleting a pod, because that pod may hold the last copy when the message is read. Pure.
  */
-@Singleton
-public final class NodeSpread implements ConditionSource {
+public final class NodeSpread {
 
     private static final String SENTINELS = "all sentinels";
 
@@ -66,10 +61,7 @@ public final class NodeSpread implements ConditionSource {
         }
     }
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return condition(cluster, Observed.of(context).pods());
-    }
+    private NodeSpread() {}
 
     /**
      * Returns the condition. It is absent without a second pod or a primary. While a pod is missing or not ready, the

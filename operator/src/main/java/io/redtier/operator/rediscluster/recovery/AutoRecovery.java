@@ -53,7 +53,7 @@ public final class AutoRecovery {
      */
     public Optional<Grant> decide(
             RedisCluster cluster, Observed seen, Function<RedisCluster, Observed> observer, Instant now) {
-        Outages current = measure(cluster, seen, now);
+        measure(cluster, seen, now);
         Plan plan = seen.nodes().plan();
         // An administrator's approval comes first.
         if (!AutoRecoverySpec.isEnabledIn(cluster.getSpec()) || plan.approved()) {
@@ -67,7 +67,7 @@ public final class AutoRecovery {
             Slots slots = RecoveryRecord.slots(request);
             Observed approved = observer.apply(withApproval(cluster, request));
             if (takesStep(seen, approved) && isUnchanged(seen, approved)) {
-                Instant since = current.since(slots).orElseThrow();
+                Instant since = outagesOf(cluster).since(slots).orElseThrow();
                 return Optional.of(new Grant(
                         RecoveryRecord.granted(cluster, problem.reason(), request, since, now),
                         withoutAcceptance(approved).with(seen.configured())));
@@ -114,7 +114,8 @@ public final class AutoRecovery {
                 .map(any -> "As long as a missing Redis node could undo a recovery, spec.autoRecovery waits");
     }
 
-    private Outages measure(RedisCluster cluster, Observed seen, Instant now) {
+    /** Records for how long slots have been unwritable. */
+    public void measure(RedisCluster cluster, Observed seen, Instant now) {
         Slots unwritable = isSuspended(cluster)
                 ? Slots.NONE
                 : WriteAvailability.unwritable(
@@ -124,9 +125,7 @@ public final class AutoRecovery {
                 .map(RecoveryRecord::slots)
                 .reduce(Slots.NONE, Slots::and);
         boolean anyNodeUp = seen.nodes().nodes().stream().anyMatch(NodeView::isUp);
-        Outages next = outagesOf(cluster).next(unwritable, requested, anyNodeUp, now);
-        outages.put(cluster.getMetadata().getUid(), next);
-        return next;
+        outages.put(cluster.getMetadata().getUid(), outagesOf(cluster).next(unwritable, requested, anyNodeUp, now));
     }
 
     private Outages outagesOf(RedisCluster cluster) {
@@ -204,13 +203,6 @@ public final class AutoRecovery {
     /** Otherwise the status would report the real annotation, whatever it holds, as accepted. */
     private static Observed withoutAcceptance(Observed seen) {
         Plan plan = seen.nodes().plan();
-        return new Observed(
-                seen.error(),
-                seen.credentials(),
-                seen.config(),
-                seen.configured(),
-                seen.needsCopies(),
-                seen.pods(),
-                seen.nodes().with(new Plan(plan.primary(), plan.steps(), plan.problems(), plan.epoch())));
+        return seen.with(seen.nodes().with(new Plan(plan.primary(), plan.steps(), plan.problems(), plan.epoch())));
     }
 }

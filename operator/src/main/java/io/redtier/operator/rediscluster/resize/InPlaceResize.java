@@ -58,7 +58,7 @@ public final class InPlaceResize {
         ResizePass pass = new ResizePass(subject, api, known, capacity, clock.instant(), onResized);
         for (RollingPod outdated : subject.rolling().outdated()) {
             if (!outdated.terminating()) {
-                pass.advance(pod(subject, outdated), outdated.isWreck());
+                pass.advance(pod(subject, outdated), outdated.isOutdatedAndFailed());
             }
         }
         return pass.result();

@@ -253,7 +253,9 @@ final class ResizePass {
 
     ResizeResult result() {
         if (awaitsForkRoom || subject.forks().held()) {
-            subject.rolling().outdated().stream().filter(pod -> !pod.isWreck()).forEach(pod -> kept.add(pod.name()));
+            subject.rolling().outdated().stream()
+                    .filter(pod -> !pod.isOutdatedAndFailed())
+                    .forEach(pod -> kept.add(pod.name()));
         }
         Optional<BlockingError> pending = blocked.values().stream()
                 .findFirst()

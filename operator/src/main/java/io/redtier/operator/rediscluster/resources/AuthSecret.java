@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.RandomPassword;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
@@ -31,7 +32,10 @@ public class AuthSecret extends KubernetesDependentResource<Secret, RedisCluster
 
     @Override
     protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
-        return desired(cluster, Passwords.of(cluster, context).orElseGet(RandomPassword::next));
+        return desired(
+                cluster,
+                Passwords.of(cluster, WorkflowInput.of(context).access().passwords(), context)
+                        .orElseGet(RandomPassword::next));
     }
 
     @Override

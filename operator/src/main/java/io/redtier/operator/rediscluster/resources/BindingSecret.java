@@ -10,14 +10,13 @@ import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.ClientUser;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.BindingRights;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Passwords;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
-import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -33,25 +32,23 @@ public class BindingSecret extends OwnedResource<Secret> {
     }
 
     @Override
-    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
-        return Passwords.areBindingsWithheld(context);
+    protected boolean isHeldBack(WorkflowInput input, Context<RedisCluster> context) {
+        return input.access().withholdsBindings();
     }
 
     @Override
-    protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
+    protected Secret desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return desired(
                 cluster,
-                login(cluster, context),
-                TlsDirectives.areOn(DesiredState.of(cluster, context).config().live()),
-                Certificates.files(context).map(TlsFiles::clientEntries).orElse(Map.of()));
+                login(cluster, input, context),
+                TlsDirectives.areOn(input.state().config().live()),
+                input.access().tls().files().map(TlsFiles::clientEntries).orElse(Map.of()));
     }
 
-    public static Optional<Login> login(RedisCluster cluster, Context<RedisCluster> context) {
-        return Passwords.of(cluster, context)
+    public static Optional<Login> login(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        return Passwords.of(cluster, input.access().passwords(), context)
                 .map(password -> BindingRights.isClient(cluster, Passwords.boundUser(cluster, context))
-                        ? new Login(
-                                ClientUser.NAME,
-                                UserReconciliation.files(context).clientPassword())
+                        ? new Login(ClientUser.NAME, input.access().userFiles().clientPassword())
                         : new Login(Passwords.administrator(cluster), password));
     }
 

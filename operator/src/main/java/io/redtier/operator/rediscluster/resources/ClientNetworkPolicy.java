@@ -20,6 +20,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -50,7 +51,7 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
     }
 
     @Override
-    protected NetworkPolicy desired(RedisCluster cluster, Context<RedisCluster> context) {
+    protected NetworkPolicy desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return desired(cluster, config, context);
     }
 

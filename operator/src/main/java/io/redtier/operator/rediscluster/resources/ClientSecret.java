@@ -9,8 +9,8 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.acl.UserSecret;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
-import io.redtier.operator.rediscluster.users.UserReconciliation;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,8 +26,8 @@ public class ClientSecret extends OwnedResource<Secret> {
     }
 
     @Override
-    protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
-        return desired(cluster, UserReconciliation.files(context).clientPassword());
+    protected Secret desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        return desired(cluster, input.access().userFiles().clientPassword());
     }
 
     public static Secret desired(RedisCluster cluster, String password) {

@@ -10,6 +10,8 @@ import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -89,8 +91,8 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     }
 
     @Override
-    protected ConfigMap desired(RedisCluster cluster, Context<RedisCluster> context) {
-        DesiredState state = DesiredState.of(cluster, context);
+    protected ConfigMap desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        DesiredState state = input.state();
         return desired(cluster, state.dataPods(), state.config());
     }
 

@@ -51,9 +51,17 @@ public final class DefaultRequests {
 
     private DefaultRequests() {}
 
-    /** Adds them, and where the images come from, which is not worth a restart either. */
+    /**
+     * Adds the default requests and the image settings. Neither is worth a restart.
+     *
+     * @param onRead runs if the limits of the namespace are read, which are not watched
+     */
     static StatefulSet add(
-            StatefulSet wanted, RedisCluster cluster, ImageSource images, Context<RedisCluster> context) {
+            StatefulSet wanted,
+            RedisCluster cluster,
+            ImageSource images,
+            Runnable onRead,
+            Context<RedisCluster> context) {
         Optional<StatefulSet> actual = PodTemplates.actual(wanted, context);
         return DeferredSettings.add(
                 wanted,
@@ -61,11 +69,12 @@ public final class DefaultRequests {
                 images.former(cluster),
                 () -> {
                     Map<String, String> latest = new TreeMap<>(images.settings(cluster));
+                    onRead.run();
                     limits(cluster, context)
                             .map(ranges -> new NamespaceLimits(
                                     ranges,
                                     NamespaceLimits.readQuotas(
-                                            AppliedInputs.unwatched(context),
+                                            context.getClient(),
                                             cluster.getMetadata().getNamespace())))
                             .ifPresent(limits -> latest.putAll(fitted(wanted, actual, cluster, limits)));
                     return actual.flatMap(set -> forResize(wanted, set, images.former(cluster), latest))
@@ -217,7 +226,7 @@ public final class DefaultRequests {
      */
     private static Optional<List<LimitRange>> limits(RedisCluster cluster, Context<RedisCluster> context) {
         try {
-            return Optional.of(AppliedInputs.unwatched(context)
+            return Optional.of(context.getClient()
                     .limitRanges()
                     .inNamespace(cluster.getMetadata().getNamespace())
                     .list()

@@ -10,9 +10,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.network.AllowedPeers;
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,30 +19,24 @@ import java.util.Optional;
  * others stay as they are: clients of a RedisCluster that was open may be anywhere. Its condition remembers which it
  * is. Pure.
  */
-@Singleton
-public final class NetworkIsolation implements ConditionSource {
+public final class NetworkIsolation {
 
-    private final OperatorConfig config;
+    private NetworkIsolation() {}
 
-    NetworkIsolation(OperatorConfig config) {
-        this.config = config;
-    }
-
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
+    public static StatusCondition report(RedisCluster cluster, OperatorConfig config, Context<RedisCluster> context) {
         String name = ClusterNames.networkPolicy(cluster);
         if (holdsFirstPods(cluster, context)) {
-            return Optional.of(NetworkIsolated.NOT_APPLIED.with("Redis does not start until the NetworkPolicy " + name
-                    + " exists; see the condition ConfigurationApplied, or set spec.networkPolicy: {enabled: false}"));
+            return NetworkIsolated.NOT_APPLIED.with("Redis does not start until the NetworkPolicy " + name
+                    + " exists; see the condition ConfigurationApplied, or set spec.networkPolicy: {enabled: false}");
         }
         Optional<NetworkPolicy> policy = ClientNetworkPolicy.find(cluster, context);
         if (policy.isPresent()
                 && !AllowedPeers.match(policy.get(), ClientNetworkPolicy.withValidPorts(cluster, config, context))) {
-            return Optional.of(NetworkIsolated.OUTDATED.with("NetworkPolicy " + name
+            return NetworkIsolated.OUTDATED.with("NetworkPolicy " + name
                     + " does not match spec.access.allowedNamespaces; if this persists, see the condition"
-                    + " ConfigurationApplied"));
+                    + " ConfigurationApplied");
         }
-        return Optional.of(condition(cluster, policy.isPresent()));
+        return condition(cluster, policy.isPresent());
     }
 
     /** Returns whether the RedisCluster should have a NetworkPolicy, and has none. */

@@ -16,7 +16,7 @@ import io.redtier.operator.rediscluster.config.RedisConf;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalAccessTls;
-import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.tls.TlsMove;
@@ -85,17 +85,17 @@ public final class NodeConfig {
             RedisCluster cluster,
             Context<RedisCluster> context,
             boolean tls,
+            PreparedTls certificates,
             DefaultDirectives defaults,
             Set<String> learned) {
         Optional<ConfigMap> map = map(cluster, context);
-        boolean withoutNotice =
-                Certificates.files(context).flatMap(TlsFiles::client).isPresent()
-                        && (map.isEmpty() || Preconditions.isNew(cluster, context));
+        boolean withoutNotice = certificates.files().flatMap(TlsFiles::client).isPresent()
+                && (map.isEmpty() || Preconditions.isNew(cluster, context));
         return change(
                 cluster,
                 map,
                 tls,
-                withoutNotice ? clientAuthentication(cluster) : Certificates.clientAuthentication(context),
+                withoutNotice ? clientAuthentication(cluster) : certificates.clientAuthentication(),
                 TlsPods.sentinels(context),
                 defaults,
                 learned);

@@ -2,11 +2,11 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.DefaultContext;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.ReconcileResult;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.OwnedUpdate;
 import java.util.function.Function;
 
@@ -28,30 +28,27 @@ public abstract class OwnedResource<R extends HasMetadata> extends CRUDKubernete
         this.objectName = cluster -> "";
     }
 
-    /** Returns the reconciliation's working copy, which has the effective spec. The SDK passes the stored resource. */
-    static RedisCluster workingCopy(RedisCluster resource, Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext()
-                .get(RedisCluster.class, RedisCluster.class)
-                .orElse(resource);
-    }
-
     @Override
-    public ReconcileResult<R> reconcile(RedisCluster resource, Context<RedisCluster> context) {
-        RedisCluster cluster = workingCopy(resource, context);
-        return isHeldBack(cluster, context) ? ReconcileResult.noOperation(null) : super.reconcile(cluster, context);
+    public ReconcileResult<R> reconcile(RedisCluster stored, Context<RedisCluster> context) {
+        WorkflowInput input = WorkflowInput.of(context);
+        return isHeldBack(input, context)
+                ? ReconcileResult.noOperation(null)
+                : super.reconcile(input.cluster(), context);
     }
 
     /** Returns whether the object must not be applied yet. Unlike an unmet precondition, this never deletes the object. */
-    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
+    protected boolean isHeldBack(WorkflowInput input, Context<RedisCluster> context) {
         return false;
     }
 
-    /** The SDK computes the desired object from the context's stored resource, not from the argument of {@link #reconcile}. */
+    /** The SDK passes the stored resource, which lacks the effective spec. */
     @Override
-    protected R getOrComputeDesired(Context<RedisCluster> context) {
-        return ((DefaultContext<RedisCluster>) context)
-                .getOrComputeDesiredStateFor(this, resource -> desired(workingCopy(resource, context), context));
+    protected R desired(RedisCluster stored, Context<RedisCluster> context) {
+        WorkflowInput input = WorkflowInput.of(context);
+        return desired(input.cluster(), input, context);
     }
+
+    protected abstract R desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context);
 
     @Override
     public R update(R actual, R desired, RedisCluster cluster, Context<RedisCluster> context) {

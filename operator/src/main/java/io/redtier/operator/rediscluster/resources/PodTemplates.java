@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.rollout.OperatorChange;
 import io.redtier.operator.rediscluster.rollout.ReplacementCheck;
@@ -34,6 +36,7 @@ public final class PodTemplates {
                 RedisStatefulSet.desired(cluster, images.shortRepository(cluster), 0, config),
                 cluster,
                 images,
+                () -> {},
                 context);
         return actual(wanted, context)
                 .filter(set -> TemplateRollback.isNews(wanted, set, ClusterSpec.approved(cluster)))
@@ -43,8 +46,9 @@ public final class PodTemplates {
                 .isPresent();
     }
 
-    static StatefulSet choose(StatefulSet wanted, String inputs, RedisCluster cluster, Context<RedisCluster> context) {
-        DesiredState state = DesiredState.of(cluster, context);
+    static StatefulSet choose(StatefulSet wanted, String inputs, WorkflowInput input, Context<RedisCluster> context) {
+        RedisCluster cluster = input.cluster();
+        DesiredState state = input.state();
         Optional<StatefulSet> actual = actual(wanted, context);
         // Sentinels can't work without their certificate, so that never waits.
         boolean urgent = actual.filter(set -> differ(set, wanted, SentinelStatefulSet.CERTIFICATE)
@@ -64,7 +68,7 @@ public final class PodTemplates {
                 .filter(set -> !queued || ReplacementCheck.hasRejected(set))
                 .flatMap(set -> ReplacementCheck.of(cluster, context).ofTemplate(wanted, set));
         // Without a rejection, the StatefulSet changes, or admission was not asked.
-        rejection.ifPresent(why -> AppliedInputs.dependOnUnwatched(context));
+        rejection.ifPresent(why -> input.dependOnUnwatched());
         StatefulSet chosen = TemplateRollback.decide(
                 wanted,
                 actual,

@@ -12,6 +12,7 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.crds.rediscluster.SourceStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.migration.model.Following;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.ExternalAccessTls;
@@ -47,36 +48,36 @@ public final class Preconditions {
                         .noneMatch(component -> Labels.REDIS.equals(component) || Labels.SENTINEL.equals(component));
     }
 
-    private static boolean hasExternalService(RedisCluster cluster, Context<RedisCluster> context) {
+    private static boolean hasExternalService(
+            RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return cluster.getSpec().getExternalAccess() != null
-                && externalTls(cluster, context) != ExternalAccessTls.REQUIRED;
+                && externalTls(cluster, input, context) != ExternalAccessTls.REQUIRED;
     }
 
-    private static ExternalAccessTls externalTls(RedisCluster cluster, Context<RedisCluster> context) {
+    private static ExternalAccessTls externalTls(
+            RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return ExternalAccessTls.of(
-                cluster,
-                TlsDirectives.areOn(DesiredState.of(cluster, context).config().live()),
-                context);
+                cluster, TlsDirectives.areOn(input.state().config().live()), context);
     }
 
-    /** One that looks at the RedisCluster alone. */
+    /** A precondition that reads the input of the workflow. */
     interface Precondition extends Condition<HasMetadata, RedisCluster> {
-
-        boolean isMet(RedisCluster cluster, Context<RedisCluster> context);
+        boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context);
 
         @Override
         default boolean isMet(
                 DependentResource<HasMetadata, RedisCluster> dependent,
-                RedisCluster cluster,
+                RedisCluster stored,
                 Context<RedisCluster> context) {
-            return isMet(OwnedResource.workingCopy(cluster, context), context);
+            WorkflowInput input = WorkflowInput.of(context);
+            return isMet(input.cluster(), input, context);
         }
     }
 
     /** Of the Secret with a password that the operator makes itself. */
     public static class GeneratesPassword implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.generatesPassword(cluster);
         }
     }
@@ -84,7 +85,7 @@ public final class Preconditions {
     /** Of objects that a RedisCluster needs only with a password. */
     public static class HasPassword implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.hasPassword(cluster);
         }
     }
@@ -92,16 +93,17 @@ public final class Preconditions {
     /** Of objects that contain the password: there is one, or none is needed. */
     public static class KnowsPassword implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return !ClusterSpec.hasPassword(cluster)
-                    || Passwords.of(cluster, context).isPresent();
+                    || Passwords.of(cluster, input.access().passwords(), context)
+                            .isPresent();
         }
     }
 
     /** Of the read Service: any replica can answer any read, which is not so in mode Cluster. */
     public static class HasReadService implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return !ClusterSpec.isSharded(cluster);
         }
     }
@@ -109,7 +111,7 @@ public final class Preconditions {
     /** Of objects that only a RedisCluster with sentinels has. */
     public static class HasSentinels implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.hasSentinels(cluster);
         }
     }
@@ -117,34 +119,30 @@ public final class Preconditions {
     /** Of the Service for clients outside Kubernetes. */
     public static class LetsClientsIn implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return hasExternalService(cluster, context);
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+            return hasExternalService(cluster, input, context);
         }
     }
 
     /** Of objects that tell how those clients get in. */
     public static class HasEntrance implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ExternalHost.service(cluster, context).isPresent()
-                    && ExternalHost.of(cluster, context).isPresent()
-                    && Passwords.of(cluster, context).isPresent()
-                    && externalTls(cluster, context) != ExternalAccessTls.WITHHELD
+                    && input.access().externalHost().isPresent()
+                    && Passwords.of(cluster, input.access().passwords(), context)
+                            .isPresent()
+                    && externalTls(cluster, input, context) != ExternalAccessTls.WITHHELD
                     // External access that already works is kept and repaired, also while a change of TLS waits.
                     && (ExternalAccessTls.isPublished(cluster, context)
-                            || TlsGap.of(
-                                            cluster,
-                                            DesiredState.of(cluster, context)
-                                                    .config()
-                                                    .live())
-                                    .isEmpty());
+                            || TlsGap.of(cluster, input.state().config().live()).isEmpty());
         }
     }
 
     /** Of exporters: the RedisCluster is to have some. */
     public static class HasExporter implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.hasExporter(cluster);
         }
     }
@@ -152,7 +150,7 @@ public final class Preconditions {
     /** Of disruption budgets that the user leaves to the operator. */
     public static class ManagesDisruptionBudgets implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.managesDisruptionBudgets(cluster);
         }
     }
@@ -160,7 +158,7 @@ public final class Preconditions {
     /** Of the disruption budget of sentinels, where there are any and the user leaves it to the operator. */
     public static class ManagesSentinelDisruptionBudget implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return ClusterSpec.hasSentinels(cluster) && ClusterSpec.managesDisruptionBudgets(cluster);
         }
     }
@@ -168,15 +166,15 @@ public final class Preconditions {
     /** Of the disruption budget of the gateway. */
     public static class ManagesExternalDisruptionBudget implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return hasExternalService(cluster, context) && ClusterSpec.managesDisruptionBudgets(cluster);
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+            return hasExternalService(cluster, input, context) && ClusterSpec.managesDisruptionBudgets(cluster);
         }
     }
 
     /** Of the NetworkPolicy: the RedisCluster is to have one. */
     public static class IsolatesNetwork implements Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return NetworkIsolation.isWanted(cluster, isThere(cluster, context));
         }
 

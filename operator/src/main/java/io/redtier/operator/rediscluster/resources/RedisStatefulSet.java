@@ -21,6 +21,8 @@ import io.redtier.operator.PodParts;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.ConfigChange;
 import io.redtier.operator.rediscluster.config.RedisConf;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -60,22 +62,23 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     @Override
-    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
-        return NetworkIsolation.holdsFirstPods(cluster, context);
+    protected boolean isHeldBack(WorkflowInput input, Context<RedisCluster> context) {
+        return NetworkIsolation.holdsFirstPods(input.cluster(), context);
     }
 
     @Override
-    protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
-        DesiredState state = DesiredState.of(cluster, context);
+    protected StatefulSet desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        DesiredState state = input.state();
         return DataClaims.keep(
                 PodTemplates.choose(
                         DefaultRequests.add(
                                 desired(cluster, images.shortRepository(cluster), state.dataPods(), state.config()),
                                 cluster,
                                 images,
+                                input::dependOnUnwatched,
                                 context),
                         TemplateInputs.ofRedis(context.getPrimaryResource(), state.config()),
-                        cluster,
+                        input,
                         context),
                 context);
     }

@@ -17,12 +17,12 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.PodParts;
 import io.redtier.operator.admission.NamespaceLimitsCache;
 import io.redtier.operator.admission.ResourceFit;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
 import io.redtier.operator.rediscluster.rollout.TemplateInputs;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.redtier.operator.rediscluster.tls.TlsPods;
@@ -52,30 +52,29 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
     }
 
     @Override
-    protected boolean isHeldBack(RedisCluster cluster, Context<RedisCluster> context) {
-        return NetworkIsolation.holdsFirstPods(cluster, context);
+    protected boolean isHeldBack(WorkflowInput input, Context<RedisCluster> context) {
+        return NetworkIsolation.holdsFirstPods(input.cluster(), context);
     }
 
     @Override
-    protected StatefulSet desired(RedisCluster cluster, Context<RedisCluster> context) {
+    protected StatefulSet desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         Optional<String> certificate =
-                TlsDirectives.areOn(DesiredState.of(cluster, context).config().live())
-                        ? Certificates.files(context).map(TlsFiles::sentinelSerial)
+                TlsDirectives.areOn(input.state().config().live())
+                        ? input.access().tls().files().map(TlsFiles::sentinelSerial)
                         : Optional.empty();
         StatefulSet wanted = desired(cluster, images.shortRepository(cluster), certificate);
-        TlsPolicy policy =
-                TlsPolicy.read(DesiredState.of(cluster, context).config().live());
+        TlsPolicy policy = TlsPolicy.read(input.state().config().live());
         addTlsPolicy(wanted, policy);
         Container sentinel =
                 wanted.getSpec().getTemplate().getSpec().getContainers().get(0);
         ResourceRequirements unfitted = sentinel.getResources();
         new ResourceFit(
-                        AppliedInputs.track(context, () -> limits.get(cluster)),
+                        input.track(() -> limits.get(cluster)),
                         ClusterSpec.sentinel(cluster).getResources(),
                         FALLBACK)
                 .applyTo(wanted.getSpec().getTemplate().getSpec(), Labels.SENTINEL);
         certificate
-                .flatMap(serial -> Certificates.files(context))
+                .flatMap(serial -> input.access().tls().files())
                 .flatMap(TlsFiles::trustId)
                 .ifPresent(id -> {
                     ObjectMeta pod = wanted.getSpec().getTemplate().getMetadata();
@@ -89,7 +88,7 @@ public class SentinelStatefulSet extends OwnedResource<StatefulSet> {
                 policy,
                 Optional.ofNullable(sentinel.getResources()).filter(fitted -> !fitted.equals(unfitted)));
         return PodTemplates.choose(
-                images.add(wanted, PodTemplates.actual(wanted, context), cluster), inputs, cluster, context);
+                images.add(wanted, PodTemplates.actual(wanted, context), cluster), inputs, input, context);
     }
 
     private static void addTlsPolicy(StatefulSet set, TlsPolicy policy) {

@@ -12,6 +12,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDep
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.network.ServiceOptions;
@@ -56,7 +57,7 @@ public final class Services {
         }
 
         @Override
-        protected Service desired(RedisCluster cluster, Context<RedisCluster> context) {
+        protected Service desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             Map<String, String> replicas =
                     Labels.roleSelector(cluster.getMetadata().getName(), Labels.REPLICA);
             boolean replicaServes = context.getSecondaryResourcesAsStream(Pod.class)

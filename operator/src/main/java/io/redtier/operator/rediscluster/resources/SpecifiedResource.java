@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.resources;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import java.util.function.Function;
 
 /** A Kubernetes object that follows from the RedisCluster alone, not from its nodes or other objects. */
@@ -17,7 +18,7 @@ public abstract class SpecifiedResource<R extends HasMetadata> extends OwnedReso
     }
 
     @Override
-    protected R desired(RedisCluster cluster, Context<RedisCluster> context) {
+    protected R desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         return wanted.apply(cluster);
     }
 }

@@ -7,9 +7,9 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.tls.Certificates;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import java.util.Map;
 import java.util.function.Function;
@@ -37,11 +37,11 @@ public final class TlsSecrets {
         }
 
         @Override
-        protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
+        protected Secret desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
             return new SecretBuilder()
                     .withMetadata(OwnedMetadata.of(cluster, secretName.apply(cluster), component))
                     .withType("kubernetes.io/tls")
-                    .withData(Certificates.files(context).map(data).orElseThrow())
+                    .withData(input.access().tls().files().map(data).orElseThrow())
                     .build();
         }
     }
@@ -74,24 +74,24 @@ public final class TlsSecrets {
     /** Precondition of the first one. */
     public static class ForNodes implements Preconditions.Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return Certificates.files(context).isPresent();
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+            return input.access().tls().files().isPresent();
         }
     }
 
     /** Precondition of the second one. */
     public static class ForSentinels extends ForNodes {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return ClusterSpec.hasSentinels(cluster) && super.isMet(cluster, context);
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+            return ClusterSpec.hasSentinels(cluster) && super.isMet(cluster, input, context);
         }
     }
 
     /** Precondition of the third one. */
     public static class ForAuthority implements Preconditions.Precondition {
         @Override
-        public boolean isMet(RedisCluster cluster, Context<RedisCluster> context) {
-            return Certificates.files(context).flatMap(TlsFiles::authorityData).isPresent();
+        public boolean isMet(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+            return input.access().tls().files().flatMap(TlsFiles::authorityData).isPresent();
         }
     }
 }

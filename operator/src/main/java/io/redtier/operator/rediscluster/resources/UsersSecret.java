@@ -9,6 +9,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.SecretData;
 import io.redtier.operator.acl.PasswordRotation;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
@@ -27,8 +28,8 @@ public class UsersSecret extends OwnedResource<Secret> {
     }
 
     @Override
-    protected Secret desired(RedisCluster cluster, Context<RedisCluster> context) {
-        return desired(cluster, UserReconciliation.files(context));
+    protected Secret desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
+        return desired(cluster, input.access().userFiles());
     }
 
     public static Secret desired(RedisCluster cluster, UserReconciliation.Files files) {

@@ -179,8 +179,8 @@ public record RollingSet(
             return current && ready && !terminating;
         }
 
-        /** Whether it can't run and is of an earlier template: whatever the present one is, this pod is no loss. */
-        public boolean isWreck() {
+        /** Returns whether the pod has an outdated template and cannot start, so that replacing it loses nothing. */
+        public boolean isOutdatedAndFailed() {
             return !current && !ready && !terminating && failure.isPresent();
         }
     }

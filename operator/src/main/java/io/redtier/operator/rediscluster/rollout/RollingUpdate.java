@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rolling update of the pods of a RedisCluster to a newer template: sentinels first, then replicas, one at a time and
- * each back in sync before the next; a primary only after a failover to a replica of the new template. Pure: what has
- * been done shows in the pods, so any operator can continue it.
+ * Updates the pods of a RedisCluster to a newer template, one at a time: sentinels first, then replicas, and a primary only
+ * after a switchover to an updated replica. Each replica must be in sync before the next pod is replaced. Pure: the pods show
+ * the progress, so any operator can continue the update.
  *
- * @param sentinels the sentinel pods; none where there are no sentinels
+ * @param sentinels the sentinel pods, if there are any
  * @param data the data pods
  */
 public record RollingUpdate(RollingSet sentinels, RollingSet data) {
@@ -51,11 +51,11 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /**
-     * What comes next.
+     * The next steps of the update.
      *
-     * @param steps one at a time, but for pods that do not run
-     * @param held steps that a person has to allow
-     * @param problem why, and how; empty where there are none
+     * @param steps one step, unless the pods do not run
+     * @param held steps that need an approval
+     * @param problem the request for that approval
      */
     public record Next(List<Step> steps, List<Step> held, Optional<Problem> problem) {
 
@@ -81,24 +81,29 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /**
-     * What is to be done next; nothing while something else has to happen first.
+     * Returns the next steps, or none while the update has to wait.
      *
-     * @param calm whether nothing else is to be done about the topology, and nothing stands in the way of it
-     * @param whole whether, beyond that, it lacks nothing
-     * @param loading names of the pods that read their data, which may take any time
-     * @param groups the primaries, each with the replicas that are in sync; together all data pods that have a place
-     * @param sole what would be lost with a pod
+     * @param planIsEmpty whether the topology needs no other step, and no problem blocks the update
+     * @param topologyComplete whether the topology also lacks no Redis node or replica
+     * @param loading names of the pods that load their data, which may take any time
+     * @param groups each primary with its replicas that are in sync
+     * @param sole the pods that hold the only copy of their data
      */
-    public Next next(boolean calm, boolean whole, Set<String> loading, List<ReplicationGroup> groups, SoleCopies sole) {
-        List<Step> wrecks = Stream.concat(sentinels.outdated().stream(), data.outdated().stream())
-                .filter(RollingPod::isWreck)
+    public Next next(
+            boolean planIsEmpty,
+            boolean topologyComplete,
+            Set<String> loading,
+            List<ReplicationGroup> groups,
+            SoleCopies sole) {
+        List<Step> failed = Stream.concat(sentinels.outdated().stream(), data.outdated().stream())
+                .filter(RollingPod::isOutdatedAndFailed)
                 .<Step>map(pod -> new Restart(
                         pod,
                         "the pod is not running (" + pod.failure().orElseThrow().reason()
                                 + "), and the spec has changed"))
                 .toList();
-        if (!wrecks.isEmpty()) {
-            return Next.of(wrecks);
+        if (!failed.isEmpty()) {
+            return Next.of(failed);
         }
         if (!isUnderWay()) {
             return Next.NOTHING;
@@ -111,38 +116,42 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                         "the Redis nodes now communicate " + (sentinels.encrypted() ? "over TLS" : "without TLS")))
                 .toList();
         if (!cutOff.isEmpty()) {
-            // All at once: they can connect to no node any more, so one after the other would take long and help
-            // nobody.
+            // They cannot connect to any Redis node, so restarting them together loses nothing.
             return Next.of(cutOff);
         }
-        if (calm && whole && allServe() || isOnlyNode()) {
-            Set<String> alone = withoutFailoverCandidate(groups);
+        if ((planIsEmpty && topologyComplete && allServe()) || isOnlyNode()) {
+            Set<String> withoutReplica = withoutFailoverCandidate(groups);
             List<RollingPod> held = sole.isApproved(data.template())
                     ? List.of()
                     : data.outdated().stream()
-                            .filter(pod -> alone.contains(pod.name()) && sole.isIn(pod))
+                            .filter(pod -> withoutReplica.contains(pod.name()) && sole.isIn(pod))
                             .toList();
             return last(sentinels, pod -> true)
                     .map(pod -> restart(pod, "the pod has an outdated template"))
-                    .or(() -> replica(groups, alone))
+                    .or(() -> replica(groups, withoutReplica))
                     .or(() -> primary(groups))
-                    .or(() -> last(data, pod -> alone.contains(pod.name()) && !held.contains(pod))
+                    .or(() -> last(data, pod -> withoutReplica.contains(pod.name()) && !held.contains(pod))
                             .map(pod -> restart(pod, "the pod has an outdated template, and no replica can take over")))
                     .map(step -> Next.of(List.of(step)))
                     .orElseGet(() -> held.isEmpty() ? Next.NOTHING : hold(held, sole));
         }
-        return Next.of(calm ? ailing(loading, groups, sole).stream().toList() : List.of());
+        return Next.of(
+                planIsEmpty
+                        ? restartOfUnreadyPod(loading, groups, sole).stream().toList()
+                        : List.of());
     }
 
     /**
-     * Returns the restart of all outdated sentinels that are of no use, whatever else is missing: they may need the new template to
-     * recover. Empty if there are none, and while there is no primary for new ones to watch.
+     * Returns the restarts of all outdated sentinels that do not work, because they may need the new template to recover. Empty
+     * if there are none, and while there is no primary to watch.
      *
      * @param cutOff names of the sentinel pods that cannot reach the primary
      */
     public Optional<Next> brokenSentinels(Set<String> cutOff, List<ReplicationGroup> groups) {
         List<Step> steps = sentinels.outdated().stream()
-                .filter(pod -> !pod.terminating() && !pod.isWreck() && (!pod.ready() || cutOff.contains(pod.name())))
+                .filter(pod -> !pod.terminating()
+                        && !pod.isOutdatedAndFailed()
+                        && (!pod.ready() || cutOff.contains(pod.name())))
                 .<Step>map(pod -> new Restart(pod, true, "the sentinel is unhealthy and has an outdated template"))
                 .toList();
         return steps.isEmpty() || groups.isEmpty() ? Optional.empty() : Optional.of(Next.of(steps));
@@ -173,10 +182,10 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /**
-     * How to go on without the replicas that are kept for this; empty as long as they may be expected to come up.
+     * Returns the request to continue without the replicas that are kept for the update; empty while they may still start.
      *
-     * @param loading names of the pods that read their data, which may take any time
-     * @param deadline the longest that another one may take to serve: of a machine that is lost, Kubernetes names no trouble
+     * @param loading names of the pods that load their data, which may take any time
+     * @param deadline for any other pod to become ready, because Kubernetes reports no failure for a pod on a lost node
      */
     public Optional<Problem> withoutReplicas(SoleCopies sole, Set<String> loading, Duration deadline, Instant now) {
         boolean lost = data.pods().stream()
@@ -185,12 +194,12 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
         return lost || !troubles().isEmpty() ? Optional.of(sole.describeWithout(data.template())) : Optional.empty();
     }
 
-    /** Nobody has to be asked about it, nor waited for. */
+    /** A single Redis node has no replica or sentinel to wait for. */
     private boolean isOnlyNode() {
         return sentinels.replicas() == 0 && data.replicas() == 1 && data.observed();
     }
 
-    /** Names of the pods without a replica that could take over. */
+    /** Returns the names of the pods without a replica that could take over. */
     private Set<String> withoutFailoverCandidate(List<ReplicationGroup> groups) {
         return isOnlyNode()
                 ? data.pods().stream().map(RollingPod::name).collect(Collectors.toSet())
@@ -201,10 +210,10 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /**
-     * A pod of an earlier template that runs and does not serve may be waiting for just this change. It goes first when it
-     * is the only one: what a replica holds its primary holds, too.
+     * Restarts an outdated pod that is the only unready one, because it may need the new template to recover. It must be a
+     * sentinel, or a replica whose primary has its data.
      */
-    private Optional<Step> ailing(Set<String> loading, List<ReplicationGroup> groups, SoleCopies sole) {
+    private Optional<Step> restartOfUnreadyPod(Set<String> loading, List<ReplicationGroup> groups, SoleCopies sole) {
         List<RollingPod> down =
                 pods().filter(pod -> !pod.ready() || pod.terminating()).toList();
         boolean complete = Stream.of(sentinels, data)
@@ -220,7 +229,7 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                 : Optional.empty();
     }
 
-    /** One that is down, of whatever template, has to be back before another one may go. */
+    /** Returns whether all pods exist and are ready, which the next replacement requires. */
     public boolean allServe() {
         return Stream.of(sentinels, data)
                 .allMatch(set -> set.observed()
@@ -235,9 +244,9 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                 && pods().allMatch(pod -> pod.name().equals(name) != (pod.ready() && !pod.terminating()));
     }
 
-    private Optional<Step> replica(List<ReplicationGroup> groups, Set<String> alone) {
+    private Optional<Step> replica(List<ReplicationGroup> groups, Set<String> withoutReplica) {
         Set<String> primaries = groups.stream().map(ReplicationGroup::primary).collect(Collectors.toSet());
-        return last(data, pod -> !primaries.contains(pod.name()) && !alone.contains(pod.name()))
+        return last(data, pod -> !primaries.contains(pod.name()) && !withoutReplica.contains(pod.name()))
                 .map(pod -> restart(pod, "the pod has an outdated template"));
     }
 
@@ -265,36 +274,36 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
     }
 
     /**
-     * Why the present templates can't be rolled out; empty as long as they may. There is no way back once a primary runs
-     * with the new one: an earlier version may not be able to read what a later one has written. A pod that a scale-out
-     * has added says something about the template only when it can't start: it may wait for a machine, or for its place.
+     * Returns why the update has failed and should be rolled back. That is impossible once a primary has the new template,
+     * because an earlier version may not read what a later one has written. A pod that a scale-out has added counts only if it
+     * cannot start, because it may wait for a Kubernetes node or for its shard.
      *
      * @param primaries names of the pods that are primaries
-     * @param blameless names of the pods that read their data, or did so a while ago: that may take any time
-     * @param deadline the longest that another pod of a new template may take for it
+     * @param loading names of the pods that load their data or have just done so, which may take any time
+     * @param deadline for any other pod with the new template to become ready
      */
-    Optional<String> failure(Set<String> primaries, Set<String> blameless, Duration deadline, Instant now) {
-        boolean wayBack = canRollBack(primaries);
+    Optional<String> failure(Set<String> primaries, Set<String> loading, Duration deadline, Instant now) {
+        boolean reversible = canRollBack(primaries);
         return Stream.of(sentinels, data)
-                .filter(set -> set.observed() && (wayBack || set != data))
+                .filter(set -> set.observed() && (reversible || set != data))
                 .flatMap(set -> set.pods().stream()
                         .filter(pod -> pod.current() && !pod.ready() && !pod.terminating())
                         .map(pod -> failure(
                                 pod,
                                 set.replaces(pod)
-                                        // Without a primary they have nothing to watch, and are not ready for that.
+                                        // Sentinels are not ready while there is no primary to watch.
                                         && !(set == sentinels && primaries.isEmpty())
-                                        && !blameless.contains(pod.name())
+                                        && !loading.contains(pod.name())
                                         && pod.since().plus(deadline).isBefore(now),
                                 deadline)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    /** How it goes; the parameters are those of {@link #failure}. */
-    public RolloutProgress progress(Set<String> primaries, Set<String> blameless, Duration deadline, Instant now) {
+    /** Returns the progress. The parameters are those of {@link #failure}. */
+    public RolloutProgress progress(Set<String> primaries, Set<String> loading, Duration deadline, Instant now) {
         return new RolloutProgress(
-                failure(primaries, blameless, deadline, now),
+                failure(primaries, loading, deadline, now),
                 Stream.of(sentinels, data)
                         .filter(RollingSet::isComplete)
                         .map(RollingSet::name)
@@ -315,14 +324,14 @@ public record RollingUpdate(RollingSet sentinels, RollingSet data) {
                 : Optional.empty();
     }
 
-    /** One sentence for each pod that does not start. */
+    /** Returns one sentence for each pod that does not start. */
     public List<String> troubles() {
         List<String> all = new ArrayList<>();
         pods().forEach(pod -> pod.failure().ifPresent(failure -> all.add(pod.name() + " does not start, " + failure)));
         return all;
     }
 
-    /** How far it has come, for people. */
+    /** Returns the progress as a sentence for the status. */
     public String describe() {
         long total = pods().count();
         long done = pods().filter(RollingPod::isDone).count();

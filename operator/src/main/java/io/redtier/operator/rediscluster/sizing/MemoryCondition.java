@@ -3,46 +3,27 @@ package io.redtier.operator.rediscluster.sizing;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.MemoryAtRisk;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.admission.Amounts;
-import io.redtier.operator.connection.PodOwnership;
-import io.redtier.operator.rediscluster.model.ClusterPods;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
-import jakarta.inject.Singleton;
 import java.math.BigDecimal;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The condition MemoryAtRisk, which exists only while a container has too little memory. Pure. */
-@Singleton
-public final class MemoryCondition implements ConditionSource {
+public final class MemoryCondition {
 
     private static final Duration KILL_REPORTED_FOR = Duration.ofDays(1);
 
-    private final Clock clock;
-
-    MemoryCondition(Clock clock) {
-        this.clock = clock;
-    }
-
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        List<StatefulSet> owned = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
-        return of(cluster, PodOwnership.pods(owned, context.getSecondaryResources(Pod.class)), clock.instant());
-    }
+    private MemoryCondition() {}
 
     /** @param pods the Redis, sentinel and exporter pods */
     public static Optional<StatusCondition> of(RedisCluster cluster, Collection<Pod> pods, Instant now) {

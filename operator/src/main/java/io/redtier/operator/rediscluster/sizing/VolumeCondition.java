@@ -2,7 +2,6 @@ package io.redtier.operator.rediscluster.sizing;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.FeatureConditions.VolumeAtRisk;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.PersistenceMode;
@@ -10,24 +9,18 @@ import io.redtier.crds.rediscluster.PersistenceSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.admission.Amounts;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
-import jakarta.inject.Singleton;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The condition VolumeAtRisk, which exists only while the volumes are too small for {@code maxmemory}. Pure. */
-@Singleton
-public final class VolumeCondition implements ConditionSource {
+public final class VolumeCondition {
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return of(cluster, context.getSecondaryResources(PersistentVolumeClaim.class));
-    }
+    private VolumeCondition() {}
 
-    static Optional<StatusCondition> of(RedisCluster cluster, Collection<PersistentVolumeClaim> claims) {
+    public static Optional<StatusCondition> of(RedisCluster cluster, Collection<PersistentVolumeClaim> claims) {
         if (!ClusterSpec.isPersistent(cluster)) {
             return Optional.empty();
         }

@@ -1,24 +1,21 @@
 package io.redtier.operator.rediscluster.status;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.rediscluster.model.ConditionSource;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.tls.TlsGap;
-import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Keeps a spec from being reported as applied while a Redis node accepts connections that it forbids. Stateless. */
-@Singleton
-public final class PendingTls implements ConditionSource {
+public final class PendingTls {
 
-    @Override
-    public Optional<StatusCondition> report(RedisCluster cluster, Context<RedisCluster> context) {
-        return Observed.of(context).config().readings().all().values().stream()
+    private PendingTls() {}
+
+    public static Optional<StatusCondition> report(RedisCluster cluster, Observed observed) {
+        return observed.config().readings().all().values().stream()
                 .flatMap(directives -> TlsGap.of(cluster, directives).stream())
                 .min(Comparator.naturalOrder())
                 .map(gap -> ConfigurationApplied.TLS_PENDING.with("Redis still accepts " + gap.accepted()

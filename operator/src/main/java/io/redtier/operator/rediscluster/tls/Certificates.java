@@ -14,7 +14,6 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
-import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -27,17 +26,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The certificates of RedisClusters: makes them and renews them in time, or takes those that are given. Pods get copies
- * of what was found right, so that a bad one does no harm. Thread-safe.
+ * Issues and renews the certificates of RedisClusters, or takes them from the user's Secret. Pods get copies that have been
+ * validated, so that a bad certificate does no harm. Thread-safe.
  */
 @ApplicationScoped
 public class Certificates {
 
-    /** On a RedisCluster: any text that was not there before makes the operator replace the authority. */
+    /** An annotation of a RedisCluster. Each new value makes the operator replace its CA. */
     public static final String RENEW_AUTHORITY = "redtier.io/renew-authority";
-
-    private static final String FILES = "redtier.tls-files";
-    private static final String CLIENTS = "redtier.tls-clients";
 
     private final ReferencedSecrets secrets;
     private final Clock clock;
@@ -45,15 +41,15 @@ public class Certificates {
     private final CertManagerCleanup cleanup;
     private final CertManagerRequests requests;
     private final ClusterDomain domain;
-    /** What was made last, by the UID of the RedisCluster: its Secrets may not be seen yet. */
-    private final Slot<TlsFiles> made;
-    /** What the pods were last seen to have loaded, by the same. */
+    /** The latest files of each RedisCluster, because the informer may not have seen its Secrets yet. */
+    private final Slot<TlsFiles> latest;
+    /** The certificates and CAs that the pods of each RedisCluster had loaded when they were last observed. */
     private final Slot<ObservedTrust> observed;
 
     public Certificates(ClusterMemory memory, ReferencedSecrets secrets, Clock clock, OperatorConfig config) {
         this.observed = memory.slot();
         this.requests = new CertManagerRequests(memory, config);
-        this.made = memory.slot();
+        this.latest = memory.slot();
         this.cleanup = new CertManagerCleanup(memory, secrets, clock);
         this.secrets = secrets;
         this.clock = clock;
@@ -61,14 +57,22 @@ public class Certificates {
         this.domain = ClusterDomain.of(config.clusterDomain());
     }
 
+    /** A RedisCluster with the files that its pods have now. */
+    private record Subject(
+            RedisCluster cluster,
+            Optional<TlsFiles> before,
+            Optional<String> externalHost,
+            Context<RedisCluster> context) {}
+
     /**
-     * Finds out which certificates the pods are to have, and keeps them for the rest of this reconciliation.
+     * Returns the certificates that the pods should have.
      *
      * @param acts whether this operator may change anything
-     * @return what is wrong with those that are given; empty when nothing is
      */
-    public Optional<BlockingError> prepare(RedisCluster cluster, boolean acts, Context<RedisCluster> context) {
-        Optional<TlsFiles> before = present(cluster, context);
+    public PreparedTls prepare(
+            RedisCluster cluster, boolean acts, Optional<String> externalHost, Context<RedisCluster> context) {
+        Optional<TlsFiles> before = stored(cluster, context);
+        Subject subject = new Subject(cluster, before, externalHost, context);
         Optional<TlsSpec> spec =
                 Optional.ofNullable(cluster.getSpec().getTls()).filter(tls -> ClusterSpec.wantsTls(cluster));
         if (acts) {
@@ -79,39 +83,34 @@ public class Certificates {
         }
         if (spec.isEmpty()) {
             // Turning TLS off may wait for the maintenance window, and certificates are renewed until then.
-            keep(
+            return remember(
                     cluster,
                     before.filter(files -> TlsPods.needCertificates(context))
-                            .map(files -> files.isIssuedByOperator()
-                                    ? towards(own(cluster, before, context), cluster, before, context)
-                                    : files),
-                    context);
-            return Optional.empty();
+                            .map(files -> files.isIssuedByOperator() ? stepToward(issue(subject), subject) : files),
+                    Optional.empty());
         }
         if (spec.get().getCertManager() != null) {
-            return (acts ? request(cluster, before, context) : Optional.<String>empty())
-                    .map(problem -> refuse(cluster, before, "spec.tls.certManager: " + problem, context))
-                    .or(() ->
-                            given(cluster, "spec.tls.certManager", CertificateRequest.name(cluster), before, context));
+            return (acts ? request(subject) : Optional.<String>empty())
+                    .map(problem -> reject(subject, "spec.tls.certManager: " + problem))
+                    .orElseGet(() -> fromSecret(subject, "spec.tls.certManager", CertificateRequest.name(cluster)));
         }
         if (spec.get().getSecretRef() != null) {
-            String name = spec.get().getSecretRef().getName();
-            return given(cluster, "spec.tls.secretRef", name, before, context);
+            return fromSecret(
+                    subject, "spec.tls.secretRef", spec.get().getSecretRef().getName());
         }
-        keep(cluster, Optional.of(towards(own(cluster, before, context), cluster, before, context)), context);
-        return Optional.empty();
+        return remember(cluster, Optional.of(stepToward(issue(subject), subject)), Optional.empty());
     }
 
-    /** Returns the next safe step from what pods have to {@code wanted}. */
-    private TlsFiles towards(
-            TlsFiles wanted, RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
-        return before.map(files -> trustChange(cluster)
+    /** Returns the next safe step from the files that the pods have to {@code wanted}. */
+    private TlsFiles stepToward(TlsFiles wanted, Subject subject) {
+        return subject.before()
+                .map(files -> trustChange(subject.cluster())
                         .next(
                                 files,
                                 wanted,
                                 // The operator's CA keeps renewing, and naming new pods, until it is replaced.
                                 () -> wanted.authorities().isEmpty() && files.isIssuedByOperator()
-                                        ? own(cluster, before, context)
+                                        ? issue(subject)
                                         : files.withIssuer(
                                                 wanted.authorities().or(files::authorities), files.client())))
                 .orElse(wanted);
@@ -122,81 +121,65 @@ public class Certificates {
                 observed.getOrDefault(cluster.getMetadata().getUid(), ObservedTrust.NOTHING), clock.instant(), notice);
     }
 
-    /**
-     * Asks cert-manager for a certificate, again when a pod has another address.
-     *
-     * @return why that is not possible; empty when it is
-     */
-    private Optional<String> request(RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
-        Set<String> issued = before.filter(files -> ClusterSpec.hasSentinels(cluster) && !files.isIssuedByOperator())
+    /** Requests a certificate from cert-manager, and again when a pod's address changes. Returns why that has failed. */
+    private Optional<String> request(Subject subject) {
+        RedisCluster cluster = subject.cluster();
+        Set<String> issued = subject.before()
+                .filter(files -> ClusterSpec.hasSentinels(cluster) && !files.isIssuedByOperator())
                 .map(files -> files.sentinels().names())
                 .orElse(Set.of());
         return requests.apply(
                 cluster,
-                CertificateNames.requested(
-                        names(cluster, addresses(cluster, context)), ExternalHost.of(cluster, context), domain, issued),
-                context.getClient());
+                CertificateNames.requested(names(cluster, addresses(subject)), subject.externalHost(), domain, issued),
+                subject.context().getClient());
     }
 
-    /** The previous certificates stay. */
-    private BlockingError refuse(
-            RedisCluster cluster, Optional<TlsFiles> before, String message, Context<RedisCluster> context) {
-        secrets.forget(cluster);
-        keep(cluster, before, context);
-        return new BlockingError(ConfigurationApplied.CERTIFICATE_REFUSED, message);
+    /** Keeps the previous certificates. */
+    private PreparedTls reject(Subject subject, String message) {
+        secrets.forget(subject.cluster());
+        return remember(
+                subject.cluster(),
+                subject.before(),
+                Optional.of(new BlockingError(ConfigurationApplied.CERTIFICATE_REFUSED, message)));
     }
 
-    private void keep(RedisCluster cluster, Optional<TlsFiles> files, Context<RedisCluster> context) {
-        String uid = cluster.getMetadata().getUid();
-        files.ifPresentOrElse(
-                found -> {
-                    made.put(uid, found);
-                    context.managedWorkflowAndDependentResourceContext().put(FILES, found);
-                    context.managedWorkflowAndDependentResourceContext()
-                            .put(
-                                    CLIENTS,
-                                    found.clientAuthentication(
-                                            ClusterSpec.clientCertificates(cluster), clock.instant(), notice));
-                },
-                () -> made.remove(uid));
-    }
-
-    /** What {@link #prepare} has found; empty when no pod needs a certificate. */
-    public static Optional<TlsFiles> files(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext().get(FILES, TlsFiles.class);
-    }
-
-    /** Whether nodes are to ask for certificates of clients now: no, optional or yes. */
-    public static String clientAuthentication(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext()
-                .get(CLIENTS, String.class)
-                .orElse("no");
+    private PreparedTls remember(RedisCluster cluster, Optional<TlsFiles> files, Optional<BlockingError> error) {
+        files.ifPresentOrElse(found -> latest.put(cluster.getMetadata().getUid(), found), () -> forget(cluster));
+        return new PreparedTls(
+                files,
+                files.map(found -> found.clientAuthentication(
+                                ClusterSpec.clientCertificates(cluster), clock.instant(), notice))
+                        .orElse(PreparedTls.NONE.clientAuthentication()),
+                error);
     }
 
     /** Returns whether the certificates that pods have mounted can be restored, or replaced with trusted ones. */
     public boolean areRecoverable(RedisCluster cluster, Context<RedisCluster> context) {
-        return present(cluster, context).isPresent() || StoredCertificates.canBeReissued(cluster, context);
+        return stored(cluster, context).isPresent() || StoredCertificates.canBeReissued(cluster, context);
     }
 
     /** Drops the remembered certificates. */
     public void forget(RedisCluster cluster) {
-        made.remove(cluster.getMetadata().getUid());
+        latest.remove(cluster.getMetadata().getUid());
     }
 
-    private Optional<TlsFiles> present(RedisCluster cluster, Context<RedisCluster> context) {
+    private Optional<TlsFiles> stored(RedisCluster cluster, Context<RedisCluster> context) {
         return StoredCertificates.read(
-                cluster, Optional.ofNullable(made.get(cluster.getMetadata().getUid())), context);
+                cluster, Optional.ofNullable(latest.get(cluster.getMetadata().getUid())), context);
     }
 
-    private TlsFiles own(RedisCluster cluster, Optional<TlsFiles> before, Context<RedisCluster> context) {
+    /** Returns the files of the operator's own CA, with new certificates where the previous ones are outdated. */
+    private TlsFiles issue(Subject subject) {
+        RedisCluster cluster = subject.cluster();
+        Optional<TlsFiles> before = subject.before();
         Instant now = clock.instant();
         String name = cluster.getMetadata().getName();
         String asked = Optional.ofNullable(cluster.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(RENEW_AUTHORITY))
                 .orElse("");
-        // Clients trust it, also where somebody has deleted the certificates that it signed.
-        Optional<Authorities> present =
-                before.flatMap(TlsFiles::authorities).or(() -> StoredCertificates.authorities(cluster, context));
+        // Clients trust the stored CA, even if the certificates that it signed were deleted.
+        Optional<Authorities> present = before.flatMap(TlsFiles::authorities)
+                .or(() -> StoredCertificates.authorities(cluster, subject.context()));
         Authorities authorities = Authorities.current(
                 present,
                 name,
@@ -206,12 +189,7 @@ public class Certificates {
                 before.map(trustChange(cluster)::mayUseNewCa).orElse(true));
         return new TlsFiles(
                 authorities.trusted(),
-                current(
-                        before.map(TlsFiles::nodes),
-                        authorities,
-                        name,
-                        names(cluster, addresses(cluster, context)),
-                        now),
+                current(before.map(TlsFiles::nodes), authorities, name, names(cluster, addresses(subject)), now),
                 before.map(TlsFiles::sentinels)
                         .filter(kept -> isCurrent(kept, authorities, CertificateNames.neededBySentinels(cluster), now))
                         .orElseGet(() ->
@@ -226,16 +204,17 @@ public class Certificates {
         return CertificateNames.of(cluster, addresses, domain);
     }
 
-    /** Of the pods, and the one by which clients outside get in: the gateway shows the certificate of the nodes. */
-    private static List<String> addresses(RedisCluster cluster, Context<RedisCluster> context) {
-        Stream<String> pods = context.getSecondaryResourcesAsStream(Pod.class)
+    /** Returns the pods' addresses and the external host, whose proxy presents the certificate of the Redis nodes. */
+    private static List<String> addresses(Subject subject) {
+        Stream<String> pods = subject.context()
+                .getSecondaryResourcesAsStream(Pod.class)
                 .filter(pod -> Labels.REDIS.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
                 .map(pod -> pod.getStatus() == null ? null : pod.getStatus().getPodIP())
                 .filter(address -> address != null && !address.isEmpty());
-        return Stream.concat(pods, ExternalHost.of(cluster, context).stream()).toList();
+        return Stream.concat(pods, subject.externalHost().stream()).toList();
     }
 
-    /** The certificate that there is, unless it lacks a name, ends soon or was signed by an earlier authority. */
+    /** Returns the previous certificate, or a new one if it lacks a name, expires soon or has an earlier CA. */
     private static KeyedCertificate current(
             Optional<KeyedCertificate> before,
             Authorities authorities,
@@ -256,8 +235,8 @@ public class Certificates {
                 && certificate.isSignedBy(authorities.signing());
     }
 
-    private Optional<BlockingError> given(
-            RedisCluster cluster, String field, String name, Optional<TlsFiles> before, Context<RedisCluster> context) {
+    private PreparedTls fromSecret(Subject subject, String field, String name) {
+        RedisCluster cluster = subject.cluster();
         Optional<RootCaSecret> root = RootCaSecret.of(cluster, other -> secrets.get(cluster, other));
         Optional<String> ofRoot = root.flatMap(RootCaSecret::problem);
         Secret found = secrets.get(cluster, name);
@@ -265,16 +244,15 @@ public class Certificates {
                 ? root.get().addTo(found)
                 : found;
         Optional<String> problem =
-                ofRoot.or(() -> CertificateSecret.problem(cluster, name, secret, before, clock.instant()));
+                ofRoot.or(() -> CertificateSecret.problem(cluster, name, secret, subject.before(), clock.instant()));
         if (problem.isPresent()) {
-            return Optional.of(refuse(cluster, before, field + ": " + problem.get(), context));
+            return reject(subject, field + ": " + problem.get());
         }
         KeyedCertificate certificate =
                 Authorities.keyed(secret.getData(), "tls").orElseThrow().normalized();
         String trusted = Authorities.text(secret.getData(), "ca.crt").orElseThrow();
         TlsFiles wanted = new TlsFiles(trusted, certificate, certificate, Optional.empty(), Optional.empty());
-        keep(cluster, Optional.of(towards(wanted, cluster, before, context)), context);
-        return Optional.empty();
+        return remember(cluster, Optional.of(stepToward(wanted, subject)), Optional.empty());
     }
 
     /** Records what the pods have loaded, for the next reconciliation. */

@@ -1,10 +1,10 @@
 package io.redtier.operator.rediscluster.users;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.acl.AclUser;
 import io.redtier.operator.acl.ClientUser;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.PasswordSources;
 import io.redtier.operator.rediscluster.model.Passwords;
 import java.util.List;
 import java.util.Optional;
@@ -32,13 +32,13 @@ final class RestrictedDefaultUser {
     }
 
     /** Returns the first password hash of the user default; empty if that user is the administrator. */
-    static Optional<String> hash(RedisCluster cluster, AclUser client, String before, Context<RedisCluster> context) {
+    static Optional<String> hash(RedisCluster cluster, AclUser client, String before, PasswordSources sources) {
         if (!ClusterSpec.restrictsDefaultUser(cluster)) {
             return Optional.empty();
         }
         Optional<String> provided = cluster.getSpec().getAuth().getPasswordSecretRef() == null
                 ? Optional.empty()
-                : Passwords.given(context).map(AclUser::hash).or(() -> hashIn(before));
+                : sources.given().map(AclUser::hash).or(() -> hashIn(before));
         return Optional.of(provided.orElse(client.passwordHash()));
     }
 

@@ -18,6 +18,7 @@ import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords;
+import io.redtier.operator.rediscluster.model.PasswordSources;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.model.PodRef;
@@ -40,9 +41,6 @@ import java.util.stream.Stream;
 /** Reconciles the ACL users on the nodes of RedisClusters. Thread-safe. */
 @ApplicationScoped
 public class UserReconciliation {
-
-    private static final String FILES = "redtier.user-files";
-    private static final String PLAN = "redtier.user-plan";
 
     private final ReferencedSecrets secrets;
     private final NodeUsers nodes;
@@ -122,40 +120,47 @@ public class UserReconciliation {
     }
 
     /**
-     * Finds out who is to be able to log in, and keeps it for the rest of this reconciliation.
+     * Returns the users that the RedisCluster should have; empty if Redis requires no password.
      *
      * @param acts whether this operator may change anything
      * @param blocked whether an error keeps the Secrets from being written
      */
-    public void prepare(RedisCluster cluster, boolean acts, boolean blocked, Context<RedisCluster> context) {
+    public Optional<UserSetup> prepare(
+            RedisCluster cluster,
+            boolean acts,
+            boolean blocked,
+            PasswordSources sources,
+            Context<RedisCluster> context) {
         if (!ClusterSpec.hasPassword(cluster)) {
-            return; // anybody may
+            return Optional.empty();
         }
         State state = state(cluster);
         Secret own = Passwords.owned(ClusterNames.usersSecret(cluster), context).orElse(null);
         state.dumps.read(own);
         state.passwords.read(cluster, context);
         state.passwords.note(state.oldConnections);
-        Optional<String> defaultPassword = Passwords.of(cluster, context);
+        Optional<String> defaultPassword = Passwords.of(cluster, sources, context);
         if (acts && defaultPassword.isPresent() && !ClusterSpec.isPaused(cluster)) {
             state.passwords
                     .rotate(cluster, defaultPassword.get(), blocked, clock.instant(), context)
                     .ifPresent(message -> recorder.record(cluster, ClusterEvent.PASSWORDS_ROTATED, message));
         }
-        render(cluster, state, defaultPassword, context);
+        return Optional.of(render(cluster, defaultPassword, sources, false, context));
     }
 
-    /** Keeps lost passwords valid for an overlap. Call this before any Secret or user is written. */
-    public void keepLostPasswords(
-            RedisCluster cluster, ClusterPods pods, ObservedNodeConfig readings, Context<RedisCluster> context) {
-        List<String> acl = pods.data().stream()
-                .flatMap(pod -> readings.users(pod.name()).orElse(List.of()).stream())
-                .toList();
-        state(cluster).passwords.keepLost(cluster, acl, clock.instant()).ifPresent(message -> {
-            recorder.record(cluster, ClusterEvent.PASSWORDS_REPLACED, message);
-            Passwords.withholdBindings(context);
-            render(cluster, state(cluster), files(context).defaultPassword(), context);
-        });
+    /** Returns the users with lost passwords kept valid for an overlap. Call this before any Secret or user is written. */
+    public UserSetup keepLostPasswords(
+            RedisCluster cluster,
+            UserSetup setup,
+            PasswordSources sources,
+            List<String> acl,
+            Context<RedisCluster> context) {
+        Optional<String> message = state(cluster).passwords.keepLost(cluster, acl, clock.instant());
+        if (message.isEmpty()) {
+            return setup;
+        }
+        recorder.record(cluster, ClusterEvent.PASSWORDS_REPLACED, message.get());
+        return render(cluster, setup.files().defaultPassword(), sources, true, context);
     }
 
     /** Returns whether a rotation has begun whose passwords are not in all Secrets yet. */
@@ -164,8 +169,9 @@ public class UserReconciliation {
     }
 
     /** Writes the administrator's new password to its Secret, once the nodes accept it. Returns why that has failed. */
-    public Optional<BlockingError> publishAdministrator(RedisCluster cluster, Context<RedisCluster> context) {
-        return Passwords.of(cluster, context)
+    public Optional<BlockingError> publishAdministrator(
+            RedisCluster cluster, PasswordSources sources, Context<RedisCluster> context) {
+        return Passwords.of(cluster, sources, context)
                 .flatMap(current -> state(cluster).passwords.administratorToPublish(cluster, current))
                 .flatMap(next -> Passwords.replace(cluster, next, context));
     }
@@ -175,8 +181,13 @@ public class UserReconciliation {
         states.remove(cluster.getMetadata().getUid());
     }
 
-    private void render(
-            RedisCluster cluster, State state, Optional<String> defaultPassword, Context<RedisCluster> context) {
+    private UserSetup render(
+            RedisCluster cluster,
+            Optional<String> defaultPassword,
+            PasswordSources sources,
+            boolean withholdsBindings,
+            Context<RedisCluster> context) {
+        State state = state(cluster);
         Secret own = Passwords.owned(ClusterNames.usersSecret(cluster), context).orElse(null);
         SpecUsers given = SpecUsers.read(cluster, name -> secrets.get(cluster, name));
         if (!given.problems().isEmpty()) {
@@ -195,7 +206,7 @@ public class UserReconciliation {
                         .map(current -> AclUser.hash(state.passwords.administratorOnNodes(cluster, current)))
                         .orElse(""),
                 state.passwords.previous(),
-                RestrictedDefaultUser.hash(cluster, client, before, context),
+                RestrictedDefaultUser.hash(cluster, client, before, sources),
                 state.dumps.areAllowed(cluster.getSpec().getAuth()));
         Set<Pod> pods = context.getSecondaryResources(Pod.class);
         state.memory.keep(pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()));
@@ -214,43 +225,30 @@ public class UserReconciliation {
                 state.passwords.rotation(),
                 state.dumps.areDeniedByDefault(),
                 state.passwords.temporaryEntries());
-        context.managedWorkflowAndDependentResourceContext().put(FILES, files);
-        context.managedWorkflowAndDependentResourceContext().put(PLAN, plan);
+        return new UserSetup(files, plan, withholdsBindings);
     }
 
-    /** What {@link #prepare} has found, for a RedisCluster that asks for a password. */
-    public static Files files(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext().getMandatory(FILES, Files.class);
-    }
-
-    /** How the operator itself logs in. */
-    public ClusterCredentials credentials(RedisCluster cluster, Context<RedisCluster> context) {
+    /** Returns the credentials with which the operator logs in. */
+    public static ClusterCredentials credentials(
+            RedisCluster cluster, Optional<UserSetup> setup, PasswordSources sources, Context<RedisCluster> context) {
         ClusterCredentials credentials = new ClusterCredentials(
                         cluster.getMetadata().getNamespace(),
                         cluster.getMetadata().getUid(),
                         cluster.getMetadata().getName(),
-                        Passwords.of(cluster, context),
-                        plan(context).map(UserPlan::internal))
+                        Passwords.of(cluster, sources, context),
+                        setup.map(UserSetup::plan).map(UserPlan::internal))
                 .withPodId(PodIdentity.of(cluster).id())
                 .withNames(ClusterNames.monitored(cluster), Passwords.administrator(cluster));
-        return plan(context)
-                .flatMap(plan -> files(context).rotation().at())
+        return setup.flatMap(users -> users.files().rotation().at())
                 .map(credentials::rotated)
                 .orElse(credentials);
     }
 
-    /**
-     * Whether the nodes are to be asked for their users: not if that was done a moment ago or the RedisCluster is
-     * paused.
-     */
-    public boolean isDue(RedisCluster cluster, ClusterPods pods, Context<RedisCluster> context) {
-        Optional<UserPlan> plan = plan(context);
-        if (plan.isEmpty() || ClusterSpec.isPaused(cluster)) {
-            return false;
-        }
+    /** Returns whether the users of the Redis nodes have to be read, because they may differ from the plan. */
+    public boolean isDue(RedisCluster cluster, UserPlan plan, ClusterPods pods) {
         Look last = state(cluster).last;
         return last == null
-                || !last.stillHolds(plan.get(), pods)
+                || !last.stillHolds(plan, pods)
                 || !last.at().plus(lookEvery).isAfter(clock.instant());
     }
 
@@ -266,15 +264,12 @@ public class UserReconciliation {
      */
     public void apply(
             RedisCluster cluster,
+            Optional<UserPlan> plan,
             ClusterPods pods,
             ClusterCredentials credentials,
             ObservedNodeConfig readings,
             Context<RedisCluster> context) {
-        if (ClusterSpec.isPaused(cluster)) {
-            return;
-        }
         State state = state(cluster);
-        Optional<UserPlan> plan = plan(context);
         if (plan.isEmpty()) {
             nodes.allowReplication(pods.data(), credentials, state.memory);
         }
@@ -301,19 +296,14 @@ public class UserReconciliation {
         }
     }
 
-    /** The condition of the users, to be called after {@link #apply}; empty when anybody may log in. */
-    public Optional<StatusCondition> condition(RedisCluster cluster, Context<RedisCluster> context) {
+    /** Returns the condition of the users, according to the last {@link #apply}. */
+    public StatusCondition condition(RedisCluster cluster, UserPlan plan) {
         Optional<Look> last = Optional.ofNullable(state(cluster).last);
-        return plan(context)
-                .map(plan -> UserReport.condition(
-                        plan,
-                        last.map(Look::allPods).orElse(List.of()),
-                        last.map(Look::results).orElse(List.of()),
-                        ClusterSpec.isPaused(cluster)));
-    }
-
-    private static Optional<UserPlan> plan(Context<RedisCluster> context) {
-        return context.managedWorkflowAndDependentResourceContext().get(PLAN, UserPlan.class);
+        return UserReport.condition(
+                plan,
+                last.map(Look::allPods).orElse(List.of()),
+                last.map(Look::results).orElse(List.of()),
+                ClusterSpec.isPaused(cluster));
     }
 
     private State state(RedisCluster cluster) {

@@ -11,6 +11,7 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.resize.SizedPods;
 import io.redtier.operator.rediscluster.resources.ConfigurationMap;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -108,7 +109,7 @@ class DefaultDirectivesTest {
                 SizedPods.pod(size, "limits: {memory: " + running + "}"),
                 ConfigurationMap.desired(cluster, 1, before));
         DefaultDirectives defaults = NodeConfig.defaults(cluster, context, Map.of());
-        return defaults.recordIn(
-                AcceptedConfig.of(NodeConfig.change(cluster, context, false, defaults, Set.of()), true));
+        return defaults.recordIn(AcceptedConfig.of(
+                NodeConfig.change(cluster, context, false, PreparedTls.NONE, defaults, Set.of()), true));
     }
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.StatusCondition;
 import io.redtier.crds.rediscluster.ExternalAccessType;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -51,8 +52,10 @@ class GatewayTlsSettingsTest {
                 conditions: [{type: Progressing, status: "False", reason: ProgressDeadlineExceeded}]
                 """, DeploymentStatus.class));
 
-        StatusCondition condition = new ExternalAccessCondition()
-                .report(cluster, ReconciliationContext.with(cluster, ExternalService.desired(cluster, 3), gateway))
+        Context<RedisCluster> context =
+                ReconciliationContext.with(cluster, ExternalService.desired(cluster, 3), gateway);
+        StatusCondition condition = ExternalAccessCondition.report(
+                        cluster, ReconciliationContext.access(cluster, context), context)
                 .orElseThrow();
 
         assertThat(condition.reason()).isEqualTo("RolloutStalled");

@@ -18,7 +18,8 @@ import io.redtier.operator.SecretData;
 import io.redtier.operator.policy.Settings;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
-import io.redtier.operator.rediscluster.resources.DesiredState;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.resources.NodeConfig;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.resources.Preconditions;
@@ -69,9 +70,13 @@ class RunningProxyTest {
                 cluster,
                 Stream.concat(Stream.of(ExternalService.desired(cluster, 3), secret("shop-auth")), Stream.of(existing))
                         .toArray(HasMetadata[]::new));
-        new DesiredState(3, RolloutProgress.none(), NodeConfig.initial(Specs.sentinel()), false, false, Set.of())
-                .passTo(context);
-        return new Preconditions.HasEntrance().isMet(cluster, context);
+        DesiredState state = new DesiredState(
+                3, RolloutProgress.none(), NodeConfig.initial(Specs.sentinel()), false, false, Set.of());
+        return new Preconditions.HasEntrance()
+                .isMet(
+                        cluster,
+                        new WorkflowInput(cluster, state, ReconciliationContext.access(cluster, context)),
+                        context);
     }
 
     private Secret secret(String name) {
@@ -97,8 +102,9 @@ class RunningProxyTest {
     }
 
     private String report(Deployment proxy) {
-        StatusCondition condition = new ExternalAccessCondition()
-                .report(cluster, ReconciliationContext.with(cluster, ExternalService.desired(cluster, 3), proxy))
+        Context<RedisCluster> context = ReconciliationContext.with(cluster, ExternalService.desired(cluster, 3), proxy);
+        StatusCondition condition = ExternalAccessCondition.report(
+                        cluster, ReconciliationContext.access(cluster, context), context)
                 .orElseThrow();
         cluster.setStatus(new RedisClusterStatus());
         cluster.getStatus().setConditions(Conditions.merge(List.of(), List.of(condition), 1L, Instant.EPOCH));

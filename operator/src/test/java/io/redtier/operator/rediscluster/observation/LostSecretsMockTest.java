@@ -18,11 +18,14 @@ import io.redtier.operator.OperatorConfig;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ExternalHost;
+import io.redtier.operator.rediscluster.model.PasswordSources;
 import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.resources.AuthSecret;
 import io.redtier.operator.rediscluster.resources.BindingSecret;
 import io.redtier.operator.rediscluster.resources.OwnedMetadata;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import io.redtier.operator.rediscluster.tls.TlsFiles;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Clock;
@@ -94,7 +97,7 @@ class LostSecretsMockTest {
         auth.getMetadata().setLabels(Map.of());
         client.resource(auth).create();
 
-        LostSecret lost = secrets.password(cluster, true, context(pod)).orElseThrow();
+        LostSecret lost = secrets.password(cluster, true, context(pod)).lost().orElseThrow();
 
         assertThat(LostSecret.error(cluster, List.of(lost)).orElseThrow().message())
                 .contains("kubectl label")
@@ -103,13 +106,15 @@ class LostSecretsMockTest {
 
     @Test
     void onlyTheLeaderRestoresThePasswordFromMemory() {
-        assertThat(secrets.password(cluster, false, context(pod, auth))).isEmpty();
+        assertThat(secrets.password(cluster, false, context(pod, auth)).lost()).isEmpty();
         assertThat(lost(pod)).contains("shop-auth");
         assertThat(lost(pod, auth)).doesNotContain("shop-auth");
 
         Context<RedisCluster> afterDeletion = context(pod);
-        assertThat(secrets.password(cluster, true, afterDeletion)).isEmpty();
-        assertThat(Passwords.of(cluster, afterDeletion)).contains("original");
+        LostSecrets.RunningPassword running = secrets.password(cluster, true, afterDeletion);
+        assertThat(running.lost()).isEmpty();
+        assertThat(Passwords.of(cluster, new PasswordSources(Optional.empty(), running.known()), afterDeletion))
+                .contains("original");
     }
 
     @Test
@@ -139,8 +144,9 @@ class LostSecretsMockTest {
 
     private TlsFiles prepare(HasMetadata... objects) {
         Context<RedisCluster> context = context(objects);
-        assertThat(certificates.prepare(cluster, false, context)).isEmpty();
-        return Certificates.files(context).orElseThrow();
+        PreparedTls prepared = certificates.prepare(cluster, false, ExternalHost.of(cluster, context), context);
+        assertThat(prepared.error()).isEmpty();
+        return prepared.files().orElseThrow();
     }
 
     private Secret owned(String name, Map<String, String> data) {
@@ -153,7 +159,7 @@ class LostSecretsMockTest {
     private List<String> lost(HasMetadata... objects) {
         Context<RedisCluster> context = context(objects);
         return Stream.concat(
-                        secrets.password(cluster, true, context).stream(),
+                        secrets.password(cluster, true, context).lost().stream(),
                         secrets.certificate(cluster, context).stream())
                 .map(LostSecret::name)
                 .toList();

@@ -94,6 +94,6 @@ public final class RecoveryRun {
 
     private Observed observe(RedisCluster subject) {
         ClusterPods pods = new ClusterPods(List.of(), 0, List.of(), Set.copyOf(ready));
-        return new Observed(Optional.empty(), null, null, null, false, pods, planner.apply(subject));
+        return new Observed(Optional.empty(), null, null, null, null, false, pods, planner.apply(subject));
     }
 }

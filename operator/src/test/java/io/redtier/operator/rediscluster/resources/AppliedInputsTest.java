@@ -11,11 +11,15 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.ManualClock;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -30,7 +34,7 @@ class AppliedInputsTest {
 
     private int replicas = 2;
     private Optional<BlockingError> error = Optional.empty();
-    private Consumer<Context<RedisCluster>> workflow = context -> {};
+    private Consumer<WorkflowInput> workflow = input -> {};
 
     @Test
     void unchangedInputsAreAppliedEveryTenMinutes() {
@@ -59,7 +63,7 @@ class AppliedInputsTest {
 
     @Test
     void aWorkflowThatReadUnwatchedObjectsRunsEveryThirtySeconds() {
-        workflow = AppliedInputs::dependOnUnwatched;
+        workflow = WorkflowInput::dependOnUnwatched;
         runs();
 
         clock.advance(Duration.ofSeconds(29));
@@ -71,7 +75,7 @@ class AppliedInputsTest {
     @Test
     void aTrackedValueIsAppliedAsSoonAsItChanges() {
         AtomicLong limit = new AtomicLong(1);
-        workflow = context -> AppliedInputs.track(context, limit::get);
+        workflow = input -> input.track(limit::get);
         runs();
 
         assertThat(runs()).isFalse();
@@ -82,7 +86,7 @@ class AppliedInputsTest {
 
     @Test
     void anObjectThatIsDeletedRightAfterItsCreationIsCreatedAgain() {
-        workflow = context -> creations.incrementAndGet();
+        workflow = input -> creations.incrementAndGet();
         runs();
 
         assertThat(runs()).isTrue();
@@ -102,9 +106,12 @@ class AppliedInputsTest {
         cluster.getSpec().setReplicas(replicas);
         Context<RedisCluster> context = ReconciliationContext.with(cluster, objects);
         AtomicBoolean ran = new AtomicBoolean();
-        assertThat(applied.ifChanged(cluster, DesiredState.of(Specs.sentinel(), context), context, () -> {
+        DesiredState state =
+                new DesiredState(3, RolloutProgress.none(), NodeConfig.initial(Specs.sentinel()), true, true, Set.of());
+        WorkflowInput input = new WorkflowInput(cluster, state, ReconciliationContext.access(cluster, context));
+        assertThat(applied.ifChanged(input, context, () -> {
                     ran.set(true);
-                    workflow.accept(context);
+                    workflow.accept(input);
                     return error;
                 }))
                 .isEqualTo(error);

@@ -14,7 +14,9 @@ import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
 import io.redtier.operator.rediscluster.config.DefaultDirectives;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.rediscluster.tls.PreparedTls;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Clock;
 import java.util.List;
@@ -48,10 +50,10 @@ class FirstClientCertificatesTest {
                 .withMapping(OperatorConfig.class)
                 .build()
                 .getConfigMapping(OperatorConfig.class);
-        assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), config)
-                        .prepare(cluster, false, context))
-                .isEmpty();
-        return NodeConfig.change(cluster, context, true, DefaultDirectives.initial(cluster), Set.of())
+        PreparedTls prepared = new Certificates(new ClusterMemory(), null, Clock.systemUTC(), config)
+                .prepare(cluster, false, ExternalHost.of(cluster, context), context);
+        assertThat(prepared.error()).isEmpty();
+        return NodeConfig.change(cluster, context, true, prepared, DefaultDirectives.initial(cluster), Set.of())
                 .wanted()
                 .get("tls-auth-clients");
     }

@@ -13,6 +13,8 @@ import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.config.AcceptedConfig;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.rollout.DeferredSettings;
 import io.redtier.operator.rediscluster.rollout.OperatorChange;
 import io.redtier.operator.rediscluster.rollout.RolloutProgress;
@@ -173,15 +175,18 @@ class OperatorChangeTest {
                 (proxy, method, arguments) ->
                         method.getName().equals("getClient") ? null : method.invoke(objects, arguments));
         AcceptedConfig config = NodeConfig.initial(cluster);
-        new DesiredState(
-                        3,
-                        RolloutProgress.none(),
-                        config,
-                        true,
-                        true,
-                        Set.of(set.getMetadata().getName()))
-                .passTo(context);
-        set = PodTemplates.choose(wanted, TemplateInputs.ofRedis(cluster, config), cluster, context);
+        DesiredState state = new DesiredState(
+                3,
+                RolloutProgress.none(),
+                config,
+                true,
+                true,
+                Set.of(set.getMetadata().getName()));
+        set = PodTemplates.choose(
+                wanted,
+                TemplateInputs.ofRedis(cluster, config),
+                new WorkflowInput(cluster, state, ReconciliationContext.access(cluster, context)),
+                context);
     }
 
     private StatefulSet withPullSecret(String repository, String secret) {

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.dependent.managed.ManagedWorkflowAndDependentResourceContext;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
+import io.redtier.operator.rediscluster.inputs.DesiredState;
+import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
-import java.lang.reflect.Proxy;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PodTemplatesTest {
@@ -31,29 +30,14 @@ class PodTemplatesTest {
                 false);
         DesiredState closed =
                 new DesiredState(1, RolloutProgress.none(), NodeConfig.initial(cluster), false, false, Set.of());
-        @SuppressWarnings("unchecked")
-        Context<RedisCluster> context = only(
-                Context.class,
-                Map.of(
-                        "getSecondaryResourcesAsStream",
-                        Stream.of(proven),
-                        "managedWorkflowAndDependentResourceContext",
-                        only(ManagedWorkflowAndDependentResourceContext.class, Map.of("get", Optional.of(closed)))));
+        Context<RedisCluster> context = ReconciliationContext.with(cluster, proven);
+        WorkflowInput input = new WorkflowInput(cluster, closed, ReconciliationContext.access(cluster, context));
 
-        assertThat(TemplateRollback.waiting(PodTemplates.choose(wanted("mirror/redis"), "", cluster, context)))
+        assertThat(TemplateRollback.waiting(PodTemplates.choose(wanted("mirror/redis"), "", input, context)))
                 .isPresent();
     }
 
     private StatefulSet wanted(String repository) {
         return RedisStatefulSet.desired(cluster, repository, 1, NodeConfig.initial(cluster));
-    }
-
-    /** Returns an object that fails the test if any other method is called. */
-    private static <T> T only(Class<T> type, Map<String, Object> results) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    assertThat(results).containsKey(method.getName());
-                    return results.get(method.getName());
-                }));
     }
 }

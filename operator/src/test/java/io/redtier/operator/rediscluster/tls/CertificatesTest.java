@@ -12,6 +12,7 @@ import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
@@ -45,9 +46,9 @@ class CertificatesTest {
     /** By an operator that remembers nothing. */
     private TlsFiles prepare(HasMetadata... objects) {
         Context<RedisCluster> context = ReconciliationContext.with(cluster, objects);
-        assertThat(new Certificates(new ClusterMemory(), null, Clock.systemUTC(), CONFIG)
-                        .prepare(cluster, false, context))
-                .isEmpty();
-        return Certificates.files(context).orElseThrow();
+        PreparedTls prepared = new Certificates(new ClusterMemory(), null, Clock.systemUTC(), CONFIG)
+                .prepare(cluster, false, ExternalHost.of(cluster, context), context);
+        assertThat(prepared.error()).isEmpty();
+        return prepared.files().orElseThrow();
     }
 }

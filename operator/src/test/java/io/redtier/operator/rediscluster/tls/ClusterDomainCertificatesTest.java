@@ -14,6 +14,7 @@ import io.redtier.operator.rediscluster.ReconciliationContext;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ExternalHost;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -89,10 +90,11 @@ class ClusterDomainCertificatesTest {
         OperatorConfig config =
                 Settings.with(Map.of("redtier.cluster-domain", domain.name())).operator();
         Context<RedisCluster> context = ReconciliationContext.with(cluster, objects);
-        assertThat(new Certificates(new ClusterMemory(), null, Clock.offset(Clock.systemUTC(), later), config)
-                        .prepare(cluster, false, context))
-                .isEmpty();
-        return Certificates.files(context).orElseThrow();
+        PreparedTls prepared = new Certificates(
+                        new ClusterMemory(), null, Clock.offset(Clock.systemUTC(), later), config)
+                .prepare(cluster, false, ExternalHost.of(cluster, context), context);
+        assertThat(prepared.error()).isEmpty();
+        return prepared.files().orElseThrow();
     }
 
     private Secret secret(String name, Map<String, String> data) {

@@ -67,7 +67,12 @@ class TlsPolicyTest {
 
     private static ConfigChange change(RedisCluster cluster, ConfigMap map, boolean tls) {
         return NodeConfig.change(
-                cluster, ReconciliationContext.with(cluster, map), tls, DefaultDirectives.initial(cluster), Set.of());
+                cluster,
+                ReconciliationContext.with(cluster, map),
+                tls,
+                PreparedTls.NONE,
+                DefaultDirectives.initial(cluster),
+                Set.of());
     }
 
     private static Pod sentinel(CipherSuite... suites) {

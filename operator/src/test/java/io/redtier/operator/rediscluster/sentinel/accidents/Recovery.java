@@ -50,7 +50,7 @@ final class Recovery {
     ClusterObservation observe(Function<RedisCluster, ClusterObservation> planner, Consumer<String> granted) {
         ClusterPods pods = new ClusterPods(List.of(), tier.size, List.of(), tier.readyPods());
         Function<RedisCluster, Observed> observer =
-                subject -> new Observed(Optional.empty(), null, null, null, false, pods, planner.apply(subject));
+                subject -> new Observed(Optional.empty(), null, null, null, null, false, pods, planner.apply(subject));
         Observed seen = observer.apply(cluster);
         Optional<AutoRecovery.Grant> grant = decisions.decide(cluster, seen, observer, Tier.timeOf(tier.now));
         if (grant.isEmpty()) {

@@ -30,34 +30,29 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Runs the steps of a reconciliation, and releases the state of deleted RedisClusters. Thread-safe. */
+/** Runs a reconciliation within its namespace's share of threads, and releases the state of deleted RedisClusters. Thread-safe. */
 @Singleton
-final class StepRunner {
+final class ReconciliationRunner {
 
     private final SentinelEventSource sentinels;
     private final StatusReport report;
-    private final QuietChecks quiet;
     private final EventRecorder events;
     private final ControllerShare<RedisCluster> share;
     private final Slot<LastResults> results;
-    private final Slot<Boolean> hasObserved;
 
-    StepRunner(
+    ReconciliationRunner(
             SentinelEventSource sentinels,
             StatusReport report,
-            QuietChecks quiet,
             ClusterMemory memory,
             NamespaceShares shares,
             EventRecorder events) {
         this.events = events;
         this.sentinels = sentinels;
         this.report = report;
-        this.quiet = quiet;
         this.share = shares.of(RedisCluster.class);
         this.results = memory.slot();
-        this.hasObserved = memory.slot();
     }
 
     @Produces
@@ -88,42 +83,29 @@ final class StepRunner {
     }
 
     UpdateControl<RedisCluster> run(
-            List<Consumer<Reconciliation>> steps, RedisCluster resource, Context<RedisCluster> context) {
+            RedisCluster resource,
+            Context<RedisCluster> context,
+            Function<Reconciliation, UpdateControl<RedisCluster>> phases) {
         return share.run(resource, context, () -> {
             if (!Placeholder.complete(resource, context)) {
                 return UpdateControl.noUpdate();
             }
             LastResults last = results.computeIfAbsent(resource.getMetadata().getUid(), uid -> new LastResults());
             Reconciliation pass = new Reconciliation(resource, new ClusterContext(context, last));
-            quiet.endIfUnchanged(pass);
-            for (int i = 0; pass.result == null; i++) {
-                try {
-                    steps.get(i).accept(pass);
-                } finally {
-                    // After a failure, the status that is marked as outdated must include what was written.
-                    resource.setStatus(pass.cluster.getStatus());
-                }
+            UpdateControl<RedisCluster> result;
+            try {
+                result = phases.apply(pass);
+            } finally {
+                // After a failure, the status that is marked as outdated must include what was written.
+                resource.setStatus(pass.cluster.getStatus());
             }
-            quiet.rememberIfIdle(pass);
             if (context.getPrimaryCache().get(ResourceID.fromResource(resource)).isEmpty()) {
                 // The RedisCluster was deleted meanwhile, so no event would release what this reconciliation
                 // created.
                 sentinels.onResourceDeleted(pass.cluster);
             }
-            return pass.result;
+            return result;
         });
-    }
-
-    /** Records that this process has observed the Redis nodes as the leader. */
-    void markObserved(Reconciliation pass) {
-        hasObserved.put(pass.cluster.getMetadata().getUid(), true);
-    }
-
-    void reportUnobserved(RedisCluster cluster, Context<RedisCluster> context) {
-        if (!hasObserved.getOrDefault(cluster.getMetadata().getUid(), false)) {
-            report.reportOutdated(
-                    cluster, "a new operator leader was elected and has not reconciled this RedisCluster yet", context);
-        }
     }
 
     /** Returns the status that is marked as outdated; empty if there is nothing to write. */

@@ -1,0 +1,65 @@
+package io.redtier.operator.rediscluster;
+
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.migration.follow.FollowStep;
+import io.redtier.operator.migration.follow.RecordStore;
+import io.redtier.operator.rediscluster.adoption.AdoptionStep;
+import io.redtier.operator.rediscluster.effectivespec.EffectiveSpec;
+import io.redtier.operator.rediscluster.memory.ClusterMemory;
+import io.redtier.operator.rediscluster.status.StatusReport;
+import io.redtier.operator.rediscluster.tls.Certificates;
+import io.redtier.operator.status.EventRecorder;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The first phase: determines which objects and which spec a reconciliation works with. Thread-safe. */
+@Singleton
+final class ResolvePhase {
+    private final StatusReport report;
+    private final Certificates certificates;
+    private final ModeChange modeChange;
+    private final Clock clock;
+    private final AdoptionStep adoption;
+
+    /** @param source the records of a migration, if the RedisCluster has a source */
+    record Resolved(EffectiveSpec spec, Optional<RecordStore> source) {}
+
+    ResolvePhase(
+            StatusReport report,
+            Certificates certificates,
+            ModeChange modeChange,
+            Clock clock,
+            ClusterMemory memory,
+            EventRecorder recorder) {
+        this.report = report;
+        this.certificates = certificates;
+        this.modeChange = modeChange;
+        this.clock = clock;
+        this.adoption = new AdoptionStep(memory, recorder, clock);
+    }
+
+    /** Restores a lost status, gives the working copy its effective spec, and continues unless an adoption is incomplete. */
+    UpdateControl<RedisCluster> then(Reconciliation pass, Function<Resolved, UpdateControl<RedisCluster>> next) {
+        RedisCluster cluster = pass.cluster;
+        AdoptionStep.Outcome adopted = adoption.apply(cluster, pass.context);
+        adopted.status().ifPresent(status -> report.correct(cluster, status, pass.context));
+        if (adopted.retryAfter().isPresent()) {
+            return UpdateControl.<RedisCluster>noUpdate()
+                    .rescheduleAfter(adopted.retryAfter().get());
+        }
+        Optional<RecordStore> source = FollowStep.records(cluster, pass.context);
+        source.flatMap(records -> FollowStep.recall(cluster, records))
+                .ifPresent(status -> report.correct(cluster, status, pass.context));
+        EffectiveSpec spec =
+                EffectiveSpec.resolve(cluster, certificates.firstExpiry(cluster), clock.instant(), pass.context);
+        if (modeChange.holdsReplicas(
+                pass, spec.replicas().orElse(cluster.getSpec().getReplicas()))) {
+            spec = spec.withoutReplicas();
+        }
+        cluster.setSpec(spec.override(cluster.getSpec()));
+        return next.apply(new Resolved(spec, source));
+    }
+}
