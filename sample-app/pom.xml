@@ -23,6 +23,11 @@
       <groupId>io.redtier</groupId>
       <artifactId>redtier-quarkus</artifactId>
     </dependency>
+    <!-- Only for the page's pause of Redis. The library contains its own copy. -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+    </dependency>
     <!-- So that Maven builds it before, for Quarkus to take from there; nothing of it is in the shop. -->
     <dependency>
       <groupId>io.redtier</groupId>

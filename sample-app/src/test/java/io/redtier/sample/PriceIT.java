@@ -34,7 +34,7 @@ class PriceIT {
     @Test
     void pricesOfAFileReplaceThoseOfTheDatabaseAndTheCache() {
         product(981).statusCode(200);
-        put("id;price\n981;12,34\n982;0,05\n".getBytes(StandardCharsets.UTF_16))
+        put("id;price\n981;12,34\n982;0,05\n".getBytes(StandardCharsets.UTF_8))
                 .statusCode(200)
                 .body("products", equalTo(2), "changed", equalTo(2));
         product(981).body("priceCents", equalTo(1234));

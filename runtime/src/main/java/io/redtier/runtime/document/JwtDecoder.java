@@ -2,12 +2,10 @@ package io.redtier.runtime.document;
 
 import io.redtier.runtime.document.JwtEntry.Issuer;
 import io.redtier.runtime.document.JwtEntry.OnInvalidToken;
-import java.io.ByteArrayInputStream;
+import io.redtier.runtime.tls.PemCertificates;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,9 +79,7 @@ final class JwtDecoder {
 
     private static boolean hasCertificates(String pem) {
         try {
-            return !CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
-                    .isEmpty();
+            return !PemCertificates.parse(pem).isEmpty();
         } catch (CertificateException e) {
             return false;
         }

@@ -1,6 +1,7 @@
 package io.redtier.runtime.identity;
 
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.protocol.PercentEncoding;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
@@ -8,8 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -115,11 +114,8 @@ record EgressProxy(String host, int port, String credentials) {
 
         ProxyAuthenticator(String[] parts) {
             remaining = new PasswordAuthentication(
-                    decode(parts[0]), (parts.length > 1 ? decode(parts[1]) : "").toCharArray());
-        }
-
-        private static String decode(String text) {
-            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+                    PercentEncoding.decode(parts[0]),
+                    (parts.length > 1 ? PercentEncoding.decode(parts[1]) : "").toCharArray());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.redtier.runtime.limit;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import io.redtier.runtime.protocol.PercentEncoding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -145,7 +144,7 @@ final class PathReadings {
             return segment;
         }
         try {
-            return URLDecoder.decode(segment.replace("%2f", "%252f").replace("+", "%2b"), StandardCharsets.UTF_8);
+            return PercentEncoding.decode(segment.replace("%2f", "%252f"));
         } catch (IllegalArgumentException e) {
             return segment;
         }

@@ -1,7 +1,5 @@
 package io.redtier.runtime.protocol;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,16 +41,11 @@ public record RedisUrl(String endpoint, boolean tls, String username, String pas
             return Optional.of(new RedisUrl(
                     parts.group("host") + ":" + port,
                     "rediss".equals(parts.group("scheme")),
-                    decode(user),
-                    password == null ? null : decode(password)));
+                    PercentEncoding.decode(user),
+                    password == null ? null : PercentEncoding.decode(password)));
         } catch (IllegalArgumentException malformedEscape) {
             return Optional.empty();
         }
-    }
-
-    /** A plus sign is a space only in forms. */
-    private static String decode(String encoded) {
-        return URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** Returns the endpoint, and never the credentials. */

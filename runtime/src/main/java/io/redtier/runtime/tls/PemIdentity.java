@@ -1,15 +1,12 @@
 package io.redtier.runtime.tls;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
@@ -41,8 +38,7 @@ record PemIdentity(Collection<? extends Certificate> chain, PrivateKey key) {
         byte[] encoded = decode(key.group(2));
         boolean isPkcs8 = key.group(1).isEmpty();
         String certificates = CURVE.matcher(key.replaceAll("")).replaceAll("");
-        Collection<? extends Certificate> chain = CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)));
+        Collection<? extends Certificate> chain = PemCertificates.parse(certificates);
         if (chain.isEmpty()) {
             throw new GeneralSecurityException("tls.crt contains no certificate");
         }

@@ -1,8 +1,13 @@
 package io.redtier.sample.prices;
 
 import io.redtier.sample.problem.InputChecks;
+import io.redtier.sample.problem.Problem;
+import io.redtier.sample.problem.ProblemException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -52,13 +57,30 @@ final class PriceFile {
      */
     record Price(long line, long id, long cents) {}
 
+    /** Excel's "CSV UTF-8" begins with a byte order mark. */
+    private static String text(byte[] file) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(file))
+                    .toString()
+                    .replaceFirst("^\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw new ProblemException(Problem.of(
+                    "invalid-price-file",
+                    "Invalid price file",
+                    400,
+                    "the file is not UTF-8 text; save it as \"CSV UTF-8\""));
+        }
+    }
+
     /**
      * The prices, each of another product.
      *
      * @throws io.redtier.sample.problem.ProblemException 400 that names the first {@value #MOST_ERRORS} wrong lines
      */
     static Collection<Price> read(byte[] file) {
-        String text = TextFile.decode(file);
+        String text = text(file);
         for (char separator : SEPARATORS) {
             CSVFormat format = CSVFormat.DEFAULT
                     .builder()

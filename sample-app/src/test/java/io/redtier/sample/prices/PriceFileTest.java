@@ -1,8 +1,6 @@
 package io.redtier.sample.prices;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redtier.sample.prices.PriceFile.Price;
 import io.redtier.sample.problem.ProblemException;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -35,7 +34,7 @@ class PriceFileTest {
                                 "sep=;\nid;price\n7;4,50\n8;1'234.00\n7;4,5\n",
                                 "\uFEFFproduct_id;name;price\n7;\"two\nlines\";4.50\n8;\"a \"\"b\"\";c\";1234\n")
                         .map(text -> text.getBytes(UTF_8)),
-                Stream.of(UTF_8, UTF_16, UTF_16LE, UTF_16BE, WINDOWS).map(excel::getBytes));
+                Stream.of(excel.getBytes(UTF_8)));
     }
 
     @ParameterizedTest
@@ -70,10 +69,12 @@ class PriceFileTest {
     }
 
     @Test
-    void aWorkbookIsNoText() {
-        assertThatThrownBy(() -> PriceFile.read(new byte[] {'P', 'K', 3, 4, 20, 0}))
-                .hasMessageContaining("save it as CSV");
-        assertThatThrownBy(() -> PriceFile.read(new byte[] {'i', 0, 'd'})).hasMessageContaining("cut off");
+    void aWorkbookOrAnotherEncodingIsRejectedWithTheWayToSaveIt() {
+        String csv = "id;name;price\n7;Grüner Tee;4,50\n";
+        for (byte[] file : List.of(
+                new byte[] {'P', 'K', 3, 4, 20, 0, (byte) 0xe4, 0}, csv.getBytes(UTF_16), csv.getBytes(WINDOWS))) {
+            assertThatThrownBy(() -> PriceFile.read(file)).hasMessageContaining("save it as \"CSV UTF-8\"");
+        }
     }
 
     @ParameterizedTest

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redtier.benchmarks.reaction.Reactions.Reaction;
 import io.redtier.benchmarks.reaction.Reactions.Running;
-import java.io.ByteArrayInputStream;
+import io.redtier.runtime.tls.PemContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,15 +12,12 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /** From the API server's question about a new pod to the webhook's answer, on a connection that stays open. */
 final class AdmissionReaction {
@@ -101,17 +98,11 @@ final class AdmissionReaction {
                 .get(0)
                 .getClientConfig()
                 .getCaBundle();
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        trusted.setCertificateEntry(
-                "authority",
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(
-                                new ByteArrayInputStream(Base64.getDecoder().decode(authority))));
-        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        managers.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, managers.getTrustManagers(), null);
+        context.init(
+                null,
+                PemContext.trust(new String(Base64.getDecoder().decode(authority), StandardCharsets.UTF_8)),
+                null);
         return context.getSocketFactory();
     }
 }

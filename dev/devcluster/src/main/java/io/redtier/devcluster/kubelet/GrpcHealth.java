@@ -1,7 +1,7 @@
 package io.redtier.devcluster.kubelet;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.StringValue;
 import io.redtier.devcluster.kubelet.ProbeAction.Outcome;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +27,6 @@ import java.util.concurrent.TimeoutException;
 final class GrpcHealth {
     private static final int PREFIX = 5;
     private static final int SERVING = 1;
-    private static final int SERVICE_FIELD = 0x0a;
     private static final String UNIMPLEMENTED = "12";
 
     /** Made when the first such probe runs; its threads do not keep the program alive. */
@@ -67,22 +65,16 @@ final class GrpcHealth {
         }
     }
 
+    /** Both messages of the protocol have a single first field, as protobuf's wrapper types do. */
     private static io.vertx.core.Future<HttpClientResponse> ask(HttpClientRequest request, String service) {
-        byte[] name = service.getBytes(StandardCharsets.UTF_8);
-        Buffer message = Buffer.buffer();
-        if (name.length > 0) {
-            // Names are shorter than 128 bytes, so their length takes one.
-            message.appendByte((byte) SERVICE_FIELD)
-                    .appendByte((byte) name.length)
-                    .appendBytes(name);
-        }
+        byte[] message = StringValue.of(service).toByteArray();
         return request.putHeader("content-type", "application/grpc")
                 .putHeader("te", "trailers")
                 .putHeader("user-agent", "kube-probe/1.35")
                 .send(Buffer.buffer()
                         .appendByte((byte) 0)
-                        .appendInt(message.length())
-                        .appendBuffer(message));
+                        .appendInt(message.length)
+                        .appendBytes(message));
     }
 
     private static Outcome outcome(HttpClientResponse response, Buffer body) {
@@ -111,17 +103,8 @@ final class GrpcHealth {
     }
 
     private static int health(byte[] message) {
-        CodedInputStream in = CodedInputStream.newInstance(message);
-        int health = 0;
         try {
-            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                if (WireFormat.getTagFieldNumber(tag) == 1) {
-                    health = in.readEnum();
-                } else {
-                    in.skipField(tag);
-                }
-            }
-            return health;
+            return Int32Value.parseFrom(message).getValue();
         } catch (IOException e) {
             return 0;
         }

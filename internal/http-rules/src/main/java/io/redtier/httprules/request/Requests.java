@@ -2,13 +2,12 @@ package io.redtier.httprules.request;
 
 import io.redtier.runtime.RequestAttributes;
 import io.redtier.runtime.document.Network;
+import io.redtier.runtime.protocol.PercentEncoding;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -148,8 +147,7 @@ public final class Requests {
         if (isNormal(raw)) {
             return raw;
         }
-        // A plus is a plus in a path, and only in a query a space.
-        return URLDecoder.decode(NormalPaths.of(raw).replace("+", "%2B"), StandardCharsets.UTF_8);
+        return PercentEncoding.decode(NormalPaths.of(raw));
     }
 
     /** Whether there is nothing to decode or to leave out, as mostly. */

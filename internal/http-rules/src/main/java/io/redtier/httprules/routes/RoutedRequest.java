@@ -4,8 +4,8 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.redtier.httprules.request.NormalPaths;
 import io.redtier.httprules.request.RequestTarget;
 import io.redtier.httprules.request.Requests;
+import io.redtier.runtime.protocol.PercentEncoding;
 import io.vertx.core.MultiMap;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ final class RoutedRequest {
             if (counted.equals(sent)) {
                 return List.of(sent);
             }
-            String unescaped = URLDecoder.decode(sent.replace("+", "%2B"), StandardCharsets.UTF_8);
+            String unescaped = PercentEncoding.decode(sent);
             return Stream.of(sent, unescaped, NormalPaths.of(sent), Requests.path(sent), counted)
                     .distinct()
                     .toList();

@@ -3,12 +3,15 @@ package io.redtier.manifests.read;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redtier.manifests.read.Finding.Severity;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Reads the objects of files in YAML or JSON. Pure. */
 public final class ManifestReader {
@@ -47,14 +50,18 @@ public final class ManifestReader {
         return new Result(List.copyOf(reader.manifests), List.copyOf(reader.findings));
     }
 
-    /** Windows PowerShell saves the output of a command as UTF-16. */
+    /** Windows PowerShell saves the output of a command as UTF-16. Invalid bytes are replaced, as kubectl does. */
     static String text(byte[] content) {
-        int mark = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | content[1] & 0xff;
-        String text = new String(
-                content, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        return BYTE_ORDER_MARK
-                .matcher(LINE_ENDING.matcher(text).replaceAll("\n"))
-                .replaceAll("");
+        try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
+            // The first read detects the encoding. The reader itself would reject invalid bytes.
+            int unused = reader.read(new char[0]);
+            String text = new String(content, reader.getEncoding());
+            return BYTE_ORDER_MARK
+                    .matcher(LINE_ENDING.matcher(text).replaceAll("\n"))
+                    .replaceAll("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void read(String file, Document document, boolean mentionsRedtier) {

@@ -1,14 +1,12 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.redtier.operator.PureCache;
-import java.io.ByteArrayInputStream;
+import io.redtier.runtime.tls.PemCertificates;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
@@ -53,8 +51,7 @@ public record KeyedCertificate(String certificate, String key) {
 
     private static X509Certificate parse(String pem) {
         try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
+            return PemCertificates.parse(pem).stream().findFirst().orElseThrow(CertificateException::new);
         } catch (CertificateException e) {
             if (String.valueOf(e.getMessage()).contains("Empty issuer DN")) {
                 throw new IllegalArgumentException(

@@ -1,14 +1,12 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.redtier.operator.PureCache;
-import java.io.ByteArrayInputStream;
+import io.redtier.runtime.tls.PemCertificates;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
@@ -34,11 +32,7 @@ final class Pem {
 
     private static List<X509Certificate> parse(String pem) {
         try {
-            return CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
-                    .stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
+            return PemCertificates.parse(pem);
         } catch (CertificateException e) {
             throw new IllegalArgumentException("not a list of PEM certificates", e);
         }
