@@ -670,7 +670,7 @@
         <executions>
           <execution>
             <id>format-check</id>
-            <phase>process-sources</phase>
+            <phase>verify</phase>
             <goals>
               <goal>check</goal>
             </goals>

@@ -36,5 +36,5 @@ progress() {
 
 build_jars() {
   # In place of the shell: whoever stops the demo stops the build.
-  cd "$ROOT" && exec ./mvnw -B -ntp "$@" package -Dmaven.test.skip=true -Dspotless.check.skip=true -Dlint.skip
+  cd "$ROOT" && exec ./mvnw -B -ntp "$@" package -Dmaven.test.skip=true -Dlint.skip
 }

@@ -21,7 +21,7 @@ lint() {
     rm -rf "$module"/target/{classes,test-classes,maven-status}
   done
   # Not the phase test-compile: other modules use the library's shaded jar.
-  if MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseSerialGC} ./mvnw -B -ntp -T3 --fail-at-end -Ptest-order package -DskipTests -Dquarkus.build.skip \
+  if MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseSerialGC} ./mvnw -B -ntp -T3 --fail-at-end -Ptest-order spotless:check package -DskipTests -Dquarkus.build.skip \
     >"$log" 2>&1; then
     say "lint: no findings of Error Prone, javac and Spotless ($SECONDS s)"
   else
