@@ -3,6 +3,7 @@ package io.redtier.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.testredis.RedisServers;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import redis.clients.jedis.RedisClient;
 class WriterIT {
 
     private static final String LOOPBACK = "127.0.0.1";
-    private static final int PATIENCE_MILLIS = 20_000;
 
     private final RedisServers servers = new RedisServers();
     private Target target;
@@ -38,7 +38,7 @@ class WriterIT {
         writer.writeUntil(() -> writer.count() >= 20);
         writer.writeUntil(() -> writer.count() >= 50);
         assertThat(writer.readBack().lost()).isEmpty();
-        try (Jedis jedis = new Jedis(LOOPBACK, target.port(), PATIENCE_MILLIS)) {
+        try (Jedis jedis = new Jedis(LOOPBACK, target.port(), (int) Waits.LIMIT.toMillis())) {
             jedis.del("w-7");
             jedis.set("w-49", "other");
         }
@@ -51,7 +51,7 @@ class WriterIT {
 
     @Test
     void aWriteIsAnErrorWhenItsRetriesEnd() {
-        try (Jedis jedis = new Jedis(LOOPBACK, target.port(), PATIENCE_MILLIS)) {
+        try (Jedis jedis = new Jedis(LOOPBACK, target.port(), (int) Waits.LIMIT.toMillis())) {
             jedis.configSet("min-replicas-to-write", "1");
         }
         Retry retry = (failure, attempts, elapsed) -> attempts < 3 ? Optional.of(Duration.ZERO) : Optional.empty();

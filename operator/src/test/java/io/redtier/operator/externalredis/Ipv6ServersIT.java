@@ -45,7 +45,6 @@ import redis.clients.jedis.Protocol;
 class Ipv6ServersIT {
 
     private static final String HOST = "::1";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final List<ConfiguredRedis> servers = new ArrayList<>();
     private Transport transport = Transport.PLAIN;
@@ -119,7 +118,7 @@ class Ipv6ServersIT {
                 spec: {%s, endpoints: [{host: "%s", port: %s}]}
                 """.formatted(spec, HOST, port), ExternalRedis.class);
         ExternalAccess access = new ExternalAccess(Optional.empty(), Optional.empty(), Map.of(), transport, List.of());
-        Look look = new Observation(new Servers(new NodeConnector(PATIENCE, PATIENCE, Fence.open())))
+        Look look = new Observation(new Servers(new NodeConnector(Waits.LIMIT, Waits.LIMIT, Fence.open())))
                 .look(external, access, List.of(), user -> true);
         external.setStatus(ExternalStatus.of(external, look, Instant.now()));
         assertThat(external.getStatus().getServer())

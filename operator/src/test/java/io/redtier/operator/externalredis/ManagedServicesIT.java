@@ -37,6 +37,7 @@ import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.tls.PemContext;
+import io.redtier.testredis.Waits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,8 +67,7 @@ import redis.clients.jedis.Jedis;
 @Isolated("changes Java's trust store")
 class ManagedServicesIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final NodeConnector CONNECTOR = new NodeConnector(PATIENCE, PATIENCE, Fence.open());
+    private static final NodeConnector CONNECTOR = new NodeConnector(Waits.LIMIT, Waits.LIMIT, Fence.open());
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";
     private static final String SAFE = "declared: {evictionPolicy: noeviction, durable: true}";
 

@@ -15,6 +15,7 @@ import io.redtier.operator.status.EventRecorder;
 import io.redtier.operator.threads.NamespaceShares;
 import io.redtier.operator.usage.LatestUsage;
 import io.redtier.testredis.NeedsLinux;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Test;
 @NeedsLinux
 class SilentServersMockTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int THREADS = 8;
 
     @Test
@@ -70,7 +70,7 @@ class SilentServersMockTest {
                 .withCloseClientOnStop(false));
         Clock clock = Clock.systemUTC();
         operator.register(new ExternalRedisReconciler(
-                new Observation(new Servers(new NodeConnector(PATIENCE, Duration.ofHours(1), Fence.open()))),
+                new Observation(new Servers(new NodeConnector(Waits.LIMIT, Duration.ofHours(1), Fence.open()))),
                 client,
                 new EventRecorder(client, clock, Settings.with(Map.of()).operator()),
                 new LatestUsage(),

@@ -17,6 +17,7 @@ import io.redtier.operator.externalredis.Obstacle;
 import io.redtier.operator.externalredis.Servers;
 import io.redtier.operator.leaderelection.Fence;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Waits;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,8 +47,7 @@ abstract class MigrationFixture {
 
     static final String FENCE_RULES = "+config|get +config|set";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Servers SERVERS = new Servers(new NodeConnector(PATIENCE, PATIENCE, Fence.open()));
+    private static final Servers SERVERS = new Servers(new NodeConnector(Waits.LIMIT, Waits.LIMIT, Fence.open()));
 
     @TempDir
     Path directory;

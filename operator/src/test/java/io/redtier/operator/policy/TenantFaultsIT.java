@@ -19,6 +19,7 @@ import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.KeyOwners;
 import io.redtier.operator.usage.Owner;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Waits;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -36,8 +37,7 @@ import redis.clients.jedis.Jedis;
 class TenantFaultsIT {
 
     private static final String PASSWORD = "secret";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final NodeConnector CONNECTOR = new NodeConnector(PATIENCE, PATIENCE, Fence.open());
+    private static final NodeConnector CONNECTOR = new NodeConnector(Waits.LIMIT, Waits.LIMIT, Fence.open());
 
     private static RedisProcess server;
 
@@ -94,7 +94,7 @@ class TenantFaultsIT {
     private static Map<ClusterId, String> define(String tenant, String keys, String command, EndpointBackoff backoff) {
         ClusterId shared = new ClusterId("platform", "shared");
         Map<ClusterId, String> problems = new HashMap<>();
-        new RedisDocumentSync(tenant, new RedisDocuments(CONNECTOR), backoff, Clock.systemUTC(), PATIENCE)
+        new RedisDocumentSync(tenant, new RedisDocuments(CONNECTOR), backoff, Clock.systemUTC(), Duration.ofSeconds(20))
                 .allow(
                         Map.of(
                                 shared,

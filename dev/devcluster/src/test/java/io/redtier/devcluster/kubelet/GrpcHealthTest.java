@@ -3,10 +3,10 @@ package io.redtier.devcluster.kubelet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.devcluster.kubelet.ProbeAction.Outcome;
+import io.redtier.testredis.Waits;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
-import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Against a server of another make that speaks the protocol byte by byte. */
 class GrpcHealthTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Vertx VERTX = Vertx.vertx();
 
     private static HttpServer server;
@@ -48,7 +47,7 @@ class GrpcHealthTest {
     }
 
     private static Outcome check(String service) throws InterruptedException {
-        return GrpcHealth.check("127.0.0.1", server.actualPort(), service, PATIENCE);
+        return GrpcHealth.check("127.0.0.1", server.actualPort(), service, Waits.LIMIT);
     }
 
     @Test
@@ -62,7 +61,7 @@ class GrpcHealthTest {
         assertThat(check("down").message()).isEqualTo("service unhealthy (responded with \"NOT_SERVING\")");
         assertThat(check("old").message())
                 .isEqualTo("error: this server does not implement the grpc health protocol (grpc.health.v1.Health)");
-        assertThat(GrpcHealth.check("127.0.0.1", 1, "", PATIENCE).message())
+        assertThat(GrpcHealth.check("127.0.0.1", 1, "", Waits.LIMIT).message())
                 .startsWith("error: failed to connect service \"127.0.0.1:1\": ")
                 .contains("refused");
     }

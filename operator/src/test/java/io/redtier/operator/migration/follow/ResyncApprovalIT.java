@@ -17,10 +17,10 @@ import io.redtier.relay.api.RelayClient;
 import io.redtier.relay.api.RelayConfig;
 import io.redtier.relay.api.RelayStatus;
 import io.redtier.testredis.RedisProcess;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** The relay's request passes through the status and the plugin, and the relay then replaces the copy in a real Redis. */
 class ResyncApprovalIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int PORT = Following.relayPort(0);
 
     private final RedisCluster cluster = Specs.sentinel();
@@ -81,7 +80,7 @@ class ResyncApprovalIT {
     }
 
     private RelayStatus apply(RedisProcess node, RedisProcess source) throws IOException {
-        try (RelayClient client = RelayClient.connect(node.host(), PORT, "operator", null, PATIENCE)) {
+        try (RelayClient client = RelayClient.connect(node.host(), PORT, "operator", null, Waits.LIMIT)) {
             client.apply(config(source));
             return client.status();
         }

@@ -11,6 +11,7 @@ import io.redtier.operator.rediscluster.sharding.ShardNode;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Meet;
 import io.redtier.testredis.Slow;
+import io.redtier.testredis.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,6 @@ import redis.clients.jedis.exceptions.JedisException;
 class ReusedAddressIT {
 
     private static final String NEWCOMER = "shop-6";
-    private static final int PATIENCE_MILLIS = 20_000;
     private static final String WHY = "the test asks for it";
 
     @TempDir
@@ -120,7 +120,7 @@ class ReusedAddressIT {
             List.of("shop-0", "shop-1").forEach(shop::start);
             lead(shop, "shop-0", "ours");
             until("the replica copies its primary", () -> {
-                try (Jedis replica = new Jedis(shop.ip("shop-1"), 6379, PATIENCE_MILLIS)) {
+                try (Jedis replica = new Jedis(shop.ip("shop-1"), 6379, (int) Waits.LIMIT.toMillis())) {
                     replica.replicaof(shop.ip("shop-0"), 6379);
                     return replica.exists("ours");
                 }
@@ -131,7 +131,7 @@ class ReusedAddressIT {
             lead(other, "shop-0", "theirs");
 
             int before = refusals(shop, "shop-1");
-            try (Jedis replica = new Jedis(shop.ip("shop-1"), 6379, PATIENCE_MILLIS)) {
+            try (Jedis replica = new Jedis(shop.ip("shop-1"), 6379, (int) Waits.LIMIT.toMillis())) {
                 until(
                         "the replica was refused, or is erased",
                         () -> refusals(shop, "shop-1") > before + 1 || !replica.exists("ours"));
@@ -149,7 +149,7 @@ class ReusedAddressIT {
 
     private static void lead(LocalPods pods, String pod, String key) {
         until(pod + " takes writes", () -> {
-            try (Jedis jedis = new Jedis(pods.ip(pod), 6379, PATIENCE_MILLIS)) {
+            try (Jedis jedis = new Jedis(pods.ip(pod), 6379, (int) Waits.LIMIT.toMillis())) {
                 jedis.replicaofNoOne();
                 return "OK".equals(jedis.set(key, "value"));
             }
