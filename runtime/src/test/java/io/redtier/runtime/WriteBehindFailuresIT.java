@@ -88,9 +88,8 @@ class WriteBehindFailuresIT {
                 for (String value : List.of("refused 1", "refused 2", "refused 3")) {
                     products.put("42", value);
                     List<WriteBehind.DeadChange<String>> dead = eventually()
-                            .until(
-                                    () -> changes.dead(10),
-                                    letters -> letters.stream().anyMatch(letter -> value.equals(letter.value())));
+                            .until(() -> changes.dead(10), letters -> letters.stream()
+                                    .anyMatch(letter -> value.equals(letter.value())));
                     assertThat(dead).hasSize(1);
                     ids.add(dead.get(0).id());
                 }

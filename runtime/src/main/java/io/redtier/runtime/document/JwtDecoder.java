@@ -2,7 +2,6 @@ package io.redtier.runtime.document;
 
 import io.redtier.runtime.document.JwtEntry.Issuer;
 import io.redtier.runtime.document.JwtEntry.OnInvalidToken;
-import io.redtier.runtime.tls.PemCertificates;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.cert.CertificateException;

@@ -14,9 +14,10 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.redtier.runtime.document.values.Durations;
-import io.redtier.runtime.protocol.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,13 +73,21 @@ public final class PolicyDocuments {
     public static String revisionOf(PolicyDocument document) {
         ObjectNode tree = CANONICAL.valueToTree(document);
         tree.remove(List.of("generation", "revision"));
-        byte[] hash = Sha256.newDigest().digest(bytes(CANONICAL, CANONICAL.convertValue(tree, Object.class)));
+        byte[] hash = sha256(bytes(CANONICAL, CANONICAL.convertValue(tree, Object.class)));
         return HexFormat.of().formatHex(hash).substring(0, REVISION_DIGITS);
     }
 
     private static PolicyDocument read(JsonNode tree) {
         PolicyDocument document = DocumentDecoder.decode(tree);
         return document.revision().isEmpty() ? document.withRevision(revisionOf(document)) : document;
+    }
+
+    private static byte[] sha256(byte[] content) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(content);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not provide SHA-256", e);
+        }
     }
 
     private static byte[] bytes(ObjectMapper mapper, Object value) {

@@ -1,5 +1,6 @@
 package io.redtier.runtime.tls;
 
+import io.redtier.runtime.document.PemCertificates;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -1,7 +1,7 @@
 package io.redtier.operator.rediscluster.tls;
 
 import io.redtier.operator.PureCache;
-import io.redtier.runtime.tls.PemCertificates;
+import io.redtier.runtime.document.PemCertificates;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.redtier.runtime.tls;
+package io.redtier.runtime.document;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -6,8 +6,10 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Parses certificates in PEM. Pure. */
+@ApiStatus.Internal
 public final class PemCertificates {
     private PemCertificates() {}
 
