@@ -35,7 +35,3 @@ updates:
     groups:
       packages:
         patterns: ["*"]
-    # ESLint 10 does not run on Node.js 18 of Debian 12.
-    ignore:
-      - dependency-name: "*eslint*"
-        update-types: ["version-update:semver-major"]

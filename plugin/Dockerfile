@@ -4,9 +4,9 @@
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 
-# The base needs Java 17 or later. The JDK only compiles the sources.
+# The base needs Java 25 or later. The JDK only compiles the sources.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble
-ARG JDK=docker.io/library/eclipse-temurin:21-jdk
+ARG JDK=docker.io/library/eclipse-temurin:25-jdk
 
 # Jars are the same for every CPU architecture, so they are compiled once.
 FROM --platform=$BUILDPLATFORM ${JDK} AS build
@@ -21,7 +21,7 @@ COPY --from=build /image/app /
 COPY --from=build --chown=1001:0 /image/policy /policy
 ENV LC_ALL=C.UTF-8
 USER 1001:0
-# Java 25 warns about Protocol Buffers without the last option, which Java 17 accepts too.
+# Java warns about Protocol Buffers without the last option.
 ENTRYPOINT ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dsun.misc.unsafe.memory.access=allow", "-jar", "/deployments/kubectl-redtier.jar"]
 # Last, so that another version has the same layers.
 ARG BASE

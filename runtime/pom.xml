@@ -14,9 +14,9 @@
     <test.minutes>6</test.minutes>
     <!-- These tests mostly wait. -->
     <it.forks>5</it.forks>
-    <jackson3.version>3.1.10</jackson3.version>
-    <kotlin.version>2.4.21</kotlin.version>
-    <opentelemetry-agent.version>2.23.0</opentelemetry-agent.version>
+    <jackson3.version>3.3.1</jackson3.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
   </properties>
 
   <dependencies>
@@ -136,7 +136,7 @@
     <dependency>
       <groupId>tools.jackson.module</groupId>
       <artifactId>jackson-module-kotlin</artifactId>
-      <version>3.1.9</version>
+      <version>${jackson3.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -4,9 +4,9 @@
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 
-# The base needs Java 17 or later. The JDK only compiles the sources.
+# The base needs Java 25 or later. The JDK only compiles the sources.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble
-ARG JDK=docker.io/library/eclipse-temurin:21-jdk
+ARG JDK=docker.io/library/eclipse-temurin:25-jdk
 
 # Jars are the same for every processor: compiled once, on that of this machine.
 FROM --platform=$BUILDPLATFORM ${JDK} AS build
@@ -23,7 +23,7 @@ ENV JAVA_TOOL_OPTIONS="-XX:MaxRAMPercentage=50 -XX:+UseSerialGC -XX:+ExitOnOutOf
 EXPOSE 8080
 # Any other user will do as well: nothing is written but to /tmp.
 USER 1001:0
-# Java 25 prints warnings about Netty without the two options before -jar, which Java 17 accepts too.
+# Java prints warnings about Netty without the two options before -jar.
 ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow", "-jar", "/deployments/quarkus-run.jar"]
 # Last, so that another version has the same layers.
 ARG BASE

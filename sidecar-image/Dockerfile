@@ -4,9 +4,9 @@
 #
 # ./redtier images builds all images, also where Docker Hub can't be reached.
 
-# The base needs Java 17 or later. The JDK only compiles the sources.
+# The base needs Java 25 or later. The JDK only compiles the sources.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble
-ARG JDK=docker.io/library/eclipse-temurin:21-jdk
+ARG JDK=docker.io/library/eclipse-temurin:25-jdk
 # The base for the platform of this machine, and the platform of the image. Only podman and buildah need these arguments.
 ARG NATIVE_BASE=${BASE}
 ARG IMAGE_PLATFORM=${TARGETPLATFORM}

@@ -16,7 +16,9 @@ jobs:
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26"}
       # The embedded Kubernetes gives each container a user namespace, which Ubuntu keeps from programs that it does not know.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # The recommended servers and Traefik come from conda-forge, and the runner has Miniconda.
@@ -43,7 +45,9 @@ jobs:
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26"}
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./redtier demo --script install
       - run: ./redtier demo --script quickstart
@@ -81,7 +85,9 @@ jobs:
         # The upgrade tests build earlier releases from their commits.
         with: {fetch-depth: 0}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26"}
       - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with: {install_only: true, version: v0.32.0}
       # The case api-version takes an earlier Helm from conda-forge, and the runner has Miniconda.

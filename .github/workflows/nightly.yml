@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: {persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
       # syft and grype come from conda-forge, and the runner has Miniconda.
       - name: Prepare
         run: |
@@ -52,17 +52,17 @@ jobs:
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: {persist-credentials: false}
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with: {distribution: temurin, java-version: "25"}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26"}
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: sudo dev/first-run/run
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" dev/first-run/run
 
   plain-maven:
-    name: Maven with only a JDK, Java ${{ matrix.java }}
+    name: Maven with only a JDK
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ["17", "25"]
     env:
       # With CI=true, a missing program fails a test instead of skipping it.
       CI: "false"
@@ -70,7 +70,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: {persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
       - run: ./mvnw -B -ntp verify
 
   # The parts are derived from the files, so a new test, case or scenario needs no change here.
@@ -86,7 +86,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: {persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with: {distribution: temurin, java-version: "17", cache: maven}
+        with: {distribution: temurin, java-version: "25", cache: maven}
       # Only this job gets them, because the others would skip a part that has passed on the same commit.
       - name: Fetch the records of the last three nights
         # A part without a record is packed by its estimate.
@@ -127,6 +127,8 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with: {distribution: temurin, java-version: "${{ matrix.job.java }}", cache: maven}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26"}
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with: {name: build, path: "${{ runner.temp }}"}
       # The embedded Kubernetes needs user namespaces. Tests take programs from conda-forge, and the runner has Miniconda.

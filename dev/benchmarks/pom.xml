@@ -16,7 +16,7 @@
     <glide.platform>linux-x86_64</glide.platform>
     <glide.version>2.3.1</glide.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <lettuce.version>7.8.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <netty.version>4.2.22.Final</netty.version>
   </properties>
 

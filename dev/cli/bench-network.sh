@@ -35,7 +35,7 @@ bench_network() {
   [ ! -d "$prepared/baseline" ] || options+=(--baseline "$prepared/baseline/sidecar.jar")
   rm -rf "$prepared/run" && mkdir "$prepared/run"
   "$(java_program)" -cp "$prepared/classes:$prepared/lib/*" io.redtier.benchmarks.network.NetworkBenchmark \
-    --sidecar "$prepared/sidecar/sidecar.jar" --sidecar-java "$IMAGE_JAVA" --nginx-lua "$TOOLS/nginx-lua" \
+    --sidecar "$prepared/sidecar/sidecar.jar" --sidecar-java "$(jdk_home)" --nginx-lua "$TOOLS/nginx-lua" \
     --gateways "$GATEWAYS" --directory "$prepared/run" "${options[@]}"
 }
 
@@ -59,7 +59,6 @@ prepare_network_bench() {
     has_gateway "$gateway" || die "bench network needs $gateway; the reason is above."
   done
   ensure_nginx_lua || die "bench network needs nginx with Lua; the reason is above."
-  ensure_image_java || die "bench network needs the Java of the sidecar's image; the reason is above."
   rm -rf "$1" "$ROOT/dev/benchmarks/target/lib"
   progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
   progress "trained the sidecar's AOT cache" train_sidecar "$1/sidecar"

@@ -30,12 +30,10 @@ bench_command() {
   fi
 }
 
-# Selects the recommended Redis, and the Java of the images. If one is unavailable, the machine's version is measured and recorded.
+# Selects the recommended Redis. If it is unavailable, the machine's version is measured and recorded.
 select_recommended_versions() {
   ensure_servers redis-8.8
   ! has_server redis-8.8 || export DEVCLUSTER_REDIS=$SERVERS/redis-8.8 PATH=$SERVERS/redis-8.8/bin:$PATH
-  # shellcheck disable=SC2034 # java_program reads it. The build keeps its JDK.
-  ! ensure_image_java || RUN_JAVA=$IMAGE_JAVA/bin/java
 }
 
 # record_bench RUNS [NAME] [OPTION...]

@@ -64,10 +64,8 @@ bench_sidecar() {
   ! has_gateway traefik || peers+=(--traefik "$GATEWAYS/traefik")
   rm -rf "$ROOT/dev/benchmarks/target/lib"
   progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
-  if ensure_image_java; then
-    progress "trained the sidecar's AOT cache" train_sidecar "$STATE/trained-sidecar"
-    trained=(--trained "$STATE/trained-sidecar/sidecar.jar" --trained-java "$IMAGE_JAVA")
-  fi
+  progress "trained the sidecar's AOT cache" train_sidecar "$STATE/trained-sidecar"
+  trained=(--trained "$STATE/trained-sidecar/sidecar.jar" --trained-java "$(jdk_home)")
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
     io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" "${trained[@]}" "${nginx[@]}" "${peers[@]}" "$@"
 }

@@ -2,7 +2,8 @@
 # see them. What can't be had is said in one line. Sourced; expects ROOT and tools.sh.
 
 ensure_clients() {
-  ensure_programs node:nodejs npm:npm python3:python3
+  ensure_node
+  ensure_programs python3:python3
   fetch_with "ioredis, node-redis and BullMQ" node-clients package.json npm_install
   fetch_with "Jedis and Lettuce" java-clients pom.xml copy_jars
   # Once, for each is run several times.

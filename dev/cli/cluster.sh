@@ -8,8 +8,7 @@ CLUSTER_START_LIMIT=240
 # "real": nodes on the API server that KUBEBUILDER_ASSETS names.
 CLUSTER_COMMAND=up
 
-RUN_JAVA=
-java_program() { printf '%s' "${RUN_JAVA:-${JAVA_HOME:+$JAVA_HOME/bin/}java}"; }
+java_program() { printf '%s' "${JAVA_HOME:+$JAVA_HOME/bin/}java"; }
 
 # A port as an option gives it, 0 for any free one.
 check_port() {

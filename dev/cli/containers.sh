@@ -1,8 +1,8 @@
 # Real containers on this machine, for the story images: podman with runc, a storage of its own, and an image of Java and Redis
-# that is made of Debian packages. No registry is asked for anything. Sourced; expects ROOT, STATE and tools.sh.
+# from Debian packages and the JDK of the build. No registry is asked for anything. Sourced; expects ROOT, STATE and tools.sh.
 
 CONTAINERS=$STATE/containers
-CONTAINER_BASE=localhost/redtier-base:bookworm
+CONTAINER_BASE=localhost/redtier-base:java25
 
 # containers_obstacle: why there can be none here; nothing where they work.
 containers_obstacle() {
@@ -53,10 +53,13 @@ allow_registries() {
 make_container_base() {
   local image=${1:-$CONTAINER_BASE} root=$CONTAINERS/root
   podman image exists "$image" && return
+  ensure_jdk
   # One that was interrupted has left the kernel's own file systems there.
   umount "$root/proc" "$root/sys" 2>/dev/null || :
   rm -rf --one-file-system "$root"
-  debootstrap --variant=minbase --include="openjdk-17-jre-headless,redis-server,redis-tools${2:+,$2}" bookworm "$root" http://deb.debian.org/debian
+  debootstrap --variant=minbase --include="ca-certificates,redis-server,redis-tools${2:+,$2}" bookworm "$root" http://deb.debian.org/debian
+  copy_jdk "$(jdk_home)" "$root/opt/jdk"
+  ln -s /opt/jdk/bin/java "$root/usr/bin/java"
   rm -rf "$root"/var/cache/apt/* "$root"/var/lib/apt/lists/* "$root"/usr/share/{doc,man,locale}
   tar c -C "$root" . | podman import - "$image"
   rm -rf "$root"

@@ -51,7 +51,7 @@ image_option_value() {
     --push) echo "a registry, such as registry.example.com/redtier" ;;
     --load) echo "a cluster type: kind, minikube or k3d" ;;
     --platform) echo "a list, such as linux/amd64,linux/arm64" ;;
-    --base) echo "the full name of an image with Java 17 or later" ;;
+    --base) echo "the full name of an image with Java $JAVA_RELEASE or later" ;;
     --tool) echo "docker, podman or buildah" ;;
   esac
 }

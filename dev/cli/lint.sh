@@ -8,8 +8,8 @@ lint() {
   local log=$ROOT/target/lint.log module scripts status=0
   [ $# = 0 ] || usage_error "lint takes no arguments; dev/lint/run FILE checks a single script"
   ensure_jdk
-  [ "$("${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')" -le 25 ] \
-    || die "lint: Error Prone and the formatter do not run on this JDK; set JAVA_HOME to a JDK from 17 to 25."
+  [ "$(java_major "$(jdk_home)/bin/java")" = "$JAVA_RELEASE" ] \
+    || die "lint: Error Prone and the formatter do not run on this JDK; set JAVA_HOME to a JDK $JAVA_RELEASE."
   ensure_linters
   cd "$ROOT" || return
   mkdir -p target

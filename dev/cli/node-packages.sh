@@ -4,7 +4,7 @@
 # ensure_packages NAME PACKAGE_JSON: installs the dependencies into $TOOLS/NAME, unless they are already there.
 ensure_packages() {
   local dir=$TOOLS/$1
-  ensure_programs node:nodejs npm:npm
+  ensure_node
   if [ -f "$dir/installed" ] && cmp -s "$dir/package.json" "$2"; then return; fi
   rm -rf "$dir" && mkdir -p "$dir"
   cp "$2" "$dir/package.json"

@@ -1,11 +1,10 @@
 # shellcheck shell=bash
-# Packs parts into the jobs of the nightly workflow. Sourced; expects ROOT, java.sh and test-parts.sh. Checked by dev/cli/check-parts.
+# Packs parts into the jobs of the nightly workflow. Sourced; expects ROOT, tools.sh and test-parts.sh. Checked by dev/cli/check-parts.
 
 # The minutes of parts in a job.
 JOB_MINUTES=120
 # dev/cli/run-job stops a part after this time.
 PART_LIMIT_MINUTES=${PART_LIMIT_MINUTES:-90}
-OLDEST_JAVA_VERSION=17
 
 # part_setup NAME: prints what the part needs of its runner. Only parts with the same setup share a job.
 part_setup() {
@@ -19,13 +18,12 @@ part_setup() {
   esac
 }
 
-# part_runs: reads lines of all_parts, and prints each once per Java version, preceded by its setup and that version.
+# part_runs: reads lines of all_parts, and prints each preceded by its setup and the Java version.
 part_runs() {
   local name arguments setup
   while read -r name arguments; do
     setup=$(part_setup "$name")
-    [[ $name == scenario-* ]] || echo "$setup $OLDEST_JAVA_VERSION $name $arguments"
-    echo "$setup $IMAGE_JAVA_VERSION $name $arguments"
+    echo "$setup $JAVA_RELEASE $name $arguments"
   done
 }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # ./redtier test --parts: runs the parts of the long runs, records them, and resumes.
-# Sourced; expects ROOT, STATE, tools.sh, servers.sh, java.sh and test-parts.sh. Checked by dev/cli/check-parts.
+# Sourced; expects ROOT, STATE, tools.sh, servers.sh and test-parts.sh. Checked by dev/cli/check-parts.
 
 # shellcheck source=dev/cli/test-jobs.sh
 . "$ROOT/dev/cli/test-jobs.sh"

@@ -10,7 +10,8 @@ check_scripts() {
 
 start_script_checks() {
   ensure_tools
-  ensure_programs git:git python3:python3 shfmt:shfmt node:nodejs
+  ensure_programs git:git python3:python3 shfmt:shfmt
+  ensure_node
   SCRIPT_CHECKS_LOG=$(mktemp)
   # At the lowest priority, they use the time in which tests wait.
   (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Finds tests and scenarios that no workflow runs. Sourced; expects ROOT, java.sh, test-parts.sh and test-jobs.sh.
+# Finds tests and scenarios that no workflow runs. Sourced; expects ROOT, tools.sh, test-parts.sh and test-jobs.sh.
 # Checked by dev/cli/check-parts.
 
 # project_files FIND_ARGUMENT...
@@ -22,7 +22,7 @@ unselected() {
       || echo "$workflow: does not provide the setup $setup; add a step for it"
   done
   # From here on, only the parts count that a job runs on the Java version of the images.
-  parts=$(awk -v java="$IMAGE_JAVA_VERSION" 'NR == FNR { if ($4 == java) for (i = 5; i <= NF; i++) planned[$i]; next } $1 in planned' \
+  parts=$(awk -v java="$JAVA_RELEASE" 'NR == FNR { if ($4 == java) for (i = 5; i <= NF; i++) planned[$i]; next } $1 in planned' \
     <(echo "$jobs") - <<<"$parts")
   for file in $(project_files \( -path './dev/demo/stories/*' -o -path './dev/kubernetes/cases/*' \)); do
     case $file in

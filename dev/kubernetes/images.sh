@@ -2,9 +2,8 @@
 # The images of the real cluster, whose nodes cannot pull any. Sourced; expects ROOT, STATE and the files of dev/cli.
 #
 # All are built on one Debian 12 base with Java, Redis 7.0 and Python, so that a node unpacks only one large layer.
-# Redtier's own images add the Java version of the default base image.
 
-NODE_BASE=localhost/redtier-kubernetes-base:1
+NODE_BASE=localhost/redtier-kubernetes-base:2
 
 product_version() { sed -n 's/^appVersion: //p' "$ROOT/helm/redtier/Chart.yaml"; }
 
@@ -37,8 +36,7 @@ CONTAINERFILE
   # The test of a release pulls Redtier's images from a registry.
   [ -z "${PULL_REDTIER_IMAGES:-}" ] || return 0
   prepare_database_images
-  add_image_java "$NODE_BASE"
-  BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$JAVA_BASE" | sed -n '/^  ok /p'
+  BUILDAH_ISOLATION=chroot "$ROOT/redtier" images --tool podman --base "$NODE_BASE" | sed -n '/^  ok /p'
   local module
   for module in "${CLUSTER_IMAGE_MODULES[@]}"; do NODE_IMAGES+=("docker.io/redtier/$module:$(product_version)"); done
 }

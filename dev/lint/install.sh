@@ -2,10 +2,7 @@
 # Installs the linters. Sourced; expects ROOT, tools.sh and node-packages.sh.
 
 ensure_linters() {
-  ensure_programs shellcheck:shellcheck shfmt:shfmt pyflakes3:pyflakes3 mypy:mypy luacheck:lua-check node:nodejs
+  ensure_programs shellcheck:shellcheck shfmt:shfmt pyflakes3:pyflakes3 mypy:mypy luacheck:lua-check
   # Debian's ESLint 6 cannot parse optional chaining or top-level await.
-  if can_run_eslint; then ensure_packages eslint "$ROOT/dev/lint/package.json"; fi
+  ensure_packages eslint "$ROOT/dev/lint/package.json"
 }
-
-# Ubuntu 22.04 has Node.js 12.
-can_run_eslint() { [[ $(node --version) =~ ^v([0-9]+) && ${BASH_REMATCH[1]} -ge 18 ]]; }

@@ -16,7 +16,7 @@
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
       <!-- The extension uses internals of Maven, so keep this equal to the version of the wrapper. -->
-      <version>3.9.16</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -28,9 +28,9 @@ generate_test_keys() {
 
 # The packages are only unpacked, so that the base for arm64 needs no emulator.
 build_test_base() {
-  local root=$TOOLS/.all-release-base-$1 java=/usr/lib/jvm/java-$IMAGE_JAVA_VERSION-openjdk-$1
+  local root=$TOOLS/.all-release-base-$1 java=/usr/lib/jvm/java-$JAVA_RELEASE-openjdk-$1
   PACKAGE_ARCHITECTURE=$1 unpack_packages --with-dependencies "${root##*/}" trixie base-files dash coreutils findutils grep sed \
-    "openjdk-$IMAGE_JAVA_VERSION-jre-headless"
+    "openjdk-$JAVA_RELEASE-jre-headless"
   rm -rf "$root"/usr/share/{doc,man,info,locale}
   # What the packages' installation scripts would do.
   ln -s "$java/bin/java" "$root/usr/bin/java"

@@ -54,7 +54,7 @@ spec:
           {{- end }}
           command:
             - java
-            {{- /* Java 25 prints warnings about Netty without these options, which Java 17 accepts too. */}}
+            {{- /* Java prints warnings about Netty without these options. */}}
             - --enable-native-access=ALL-UNNAMED
             - -Dsun.misc.unsafe.memory.access=allow
             {{- with include "redtier.javaArguments" . | fromYamlArray }}

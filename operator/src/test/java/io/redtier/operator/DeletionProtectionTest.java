@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Which RedisClusters the chart's ValidatingAdmissionPolicy lets go, by the expressions that API servers evaluate. */
 class DeletionProtectionTest {
 
-    private static final Cel CEL = CelFactory.legacyCelBuilder()
+    private static final Cel CEL = CelFactory.plannerCelBuilder()
             .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
             .addVar("oldObject", SimpleType.DYN)
             .build();

@@ -6,13 +6,11 @@ import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
-import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,10 +133,6 @@ class InterruptedCallersIT {
      */
     @Test
     void anInterruptedVirtualThreadLosesNoCallButItsOwn() throws Exception {
-        assumeThat(Runtime.version().feature())
-                .as("the version of Java, of which 21 has virtual threads")
-                .isGreaterThanOrEqualTo(21);
-        Method start = Thread.class.getMethod("startVirtualThread", Runnable.class);
         AtomicInteger taken = new AtomicInteger();
         AtomicBoolean over = new AtomicBoolean();
         java.util.Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
@@ -159,7 +153,7 @@ class InterruptedCallersIT {
                         }
                     }
                 };
-                Thread thread = (Thread) start.invoke(null, work);
+                Thread thread = Thread.startVirtualThread(work);
                 if (victim) {
                     victims.add(thread);
                 }

@@ -31,7 +31,7 @@ class PublishedJarIT {
 
     @Test
     void anAppGetsNoBomAndNeitherJedisNorKotlin() throws IOException {
-        String pom = Files.readString(Path.of(".flattened-pom.xml"));
+        String pom = Files.readString(Path.of("target/.flattened-pom.xml"));
 
         assertThat(pom).doesNotContain("<parent>", "<dependencyManagement>");
         List<String> artifacts = ARTIFACT.matcher(OPTIONAL.matcher(pom).replaceAll(""))

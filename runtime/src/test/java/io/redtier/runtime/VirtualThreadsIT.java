@@ -7,7 +7,6 @@ import static io.redtier.runtime.testing.Documents.limit;
 import static io.redtier.runtime.testing.Documents.lock;
 import static io.redtier.runtime.testing.Documents.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.redtier.runtime.document.CacheEntry.OnRedisFailure;
 import io.redtier.runtime.document.LimitEntry.Algorithm;
@@ -16,7 +15,6 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.testing.Instances;
 import io.redtier.runtime.testing.OneRedis;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,11 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Virtual threads that wait in the library must leave their carrier threads to others. To be run with Java 21, where
- * {@code synchronized} pins as well, or later: {@code ./mvnw -pl runtime -am verify -Dit.test=VirtualThreadsIT
- * -Djvm=<its folder>/bin/java}.
- */
+/** Virtual threads that wait in the library must leave their carrier threads to others. */
 @Timeout(180)
 class VirtualThreadsIT {
     private static final int CALLERS = 10_000;
@@ -61,9 +55,6 @@ class VirtualThreadsIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void noneOfTenThousandCallersPinsItsCarrier(boolean sharedRoundTrips) throws Exception {
-        assumeThat(Runtime.version().feature())
-                .as("the version of Java, of which 21 has virtual threads")
-                .isGreaterThanOrEqualTo(21);
         try (Redtier redtier = Instances.patient()
                 .sharedRoundTrips(sharedRoundTrips)
                 .document(document())
@@ -87,7 +78,6 @@ class VirtualThreadsIT {
 
     /** What went wrong. */
     private static List<Throwable> callAll(Redtier redtier, String prefix, int callers) throws Exception {
-        Method start = Thread.class.getMethod("startVirtualThread", Runnable.class);
         Cache<String> products = redtier.cache("products", String.class);
         Lock payment = redtier.lock("payment");
         List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
@@ -105,7 +95,7 @@ class VirtualThreadsIT {
                     failures.add(e);
                 }
             };
-            threads.add((Thread) start.invoke(null, work));
+            threads.add(Thread.startVirtualThread(work));
         }
         for (Thread thread : threads) {
             thread.join();

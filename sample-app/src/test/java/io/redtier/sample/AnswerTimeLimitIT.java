@@ -78,7 +78,7 @@ class AnswerTimeLimitIT {
                     .header("Connection", "close")
                     .get(path);
             eventually("the queue is long").untilAsserted(() -> assertThat(
-                            ConcurrentCalls.of(Collections.nCopies(100, "/api/v1/payments/unknown"), read::apply))
+                            ConcurrentCalls.of(Collections.nCopies(100, "/api/v1/payments/unknown"), read))
                     .anySatisfy(answer -> answer.then()
                             .statusCode(503)
                             .header("Retry-After", "1")

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ApiContract {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonNode FILE = load();
-    private static final Map<String, JsonSchema> SCHEMAS = new ConcurrentHashMap<>();
+    private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
     private ApiContract() {}
 
@@ -96,8 +96,8 @@ final class ApiContract {
     }
 
     static void checkSchema(String name, String json) {
-        JsonSchema schema =
-                SCHEMAS.computeIfAbsent(name, key -> JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
+        Schema schema =
+                SCHEMAS.computeIfAbsent(name, key -> SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
                         .getSchema(JSON.createObjectNode()
                                 .put("$ref", "#/definitions/" + key)
                                 .<ObjectNode>set("definitions", FILE.at("/components/schemas"))));

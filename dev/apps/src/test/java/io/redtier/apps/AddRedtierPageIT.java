@@ -4,13 +4,11 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.testing.OneRedis;
-import io.redtier.testredis.Programs;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,9 +25,6 @@ import redis.clients.jedis.Jedis;
 class AddRedtierPageIT {
 
     private static final String ORDERS = "Add a lock and a queue";
-    private static final Path JAVA_25 = Path.of(
-                    System.getenv().getOrDefault("REDTIER_STATE", "../../.redtier"), "tools/java-25/bin/java")
-            .toAbsolutePath();
 
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
@@ -97,7 +92,7 @@ class AddRedtierPageIT {
         assertThat(page.text()).contains(call);
         shop.replace("src/main/java/Shop.java", "for (", call + " for (");
 
-        onEachJava(page.packaged(shop, "Plain Java"), jar -> {
+        onEmptyRedis(page.packaged(shop, "Plain Java"), jar -> {
             String lock = "catalog:lock:payment:{7}";
             try (Jedis redis = REDIS.server().connect()) {
                 redis.set(lock, "another owner");
@@ -119,7 +114,7 @@ class AddRedtierPageIT {
         PageApp shop = app(section);
         page.extend(shop, ORDERS, "Orders in " + section);
 
-        onEachJava(page.packaged(shop, section), jar -> {
+        onEmptyRedis(page.packaged(shop, section), jar -> {
             String lock = "app:lock:payment:{7}";
             try (PageApp.Running running = jar.start();
                     Jedis redis = REDIS.server().connect()) {
@@ -214,16 +209,11 @@ class AddRedtierPageIT {
         }
     }
 
-    /** Checks a jar on the Java of the build, which is 17 by default, and on Java 25. */
-    private static void onEachJava(PageApp jar, ThrowingConsumer<PageApp> check) {
-        Path own = Path.of(System.getProperty("java.home"), "bin", "java");
-        for (Path java : Runtime.version().feature() == 25 ? List.of(own) : List.of(own, JAVA_25)) {
-            Programs.assumeInstalled(Files.isExecutable(java), "no Java 25; ./redtier test fetches it with micromamba");
-            try (Jedis redis = REDIS.server().connect()) {
-                redis.flushAll();
-            }
-            assertThat(jar.on(java)).as("on %s", java).satisfies(check);
+    private static void onEmptyRedis(PageApp jar, ThrowingConsumer<PageApp> check) {
+        try (Jedis redis = REDIS.server().connect()) {
+            redis.flushAll();
         }
+        assertThat(jar).satisfies(check);
     }
 
     private static void cachesAndLimits(String output) {

@@ -29,7 +29,7 @@ record LocalRepository(Path folder) {
         Path from = Path.of("..", "..").resolve(module);
         String name = artifact + "-" + VERSION;
         Files.createDirectories(target);
-        Files.copy(from.resolve(".flattened-pom.xml"), target.resolve(name + ".pom"));
+        Files.copy(from.resolve("target/.flattened-pom.xml"), target.resolve(name + ".pom"));
         Files.copy(from.resolve("target").resolve(name + ".jar"), target.resolve(name + ".jar"));
     }
 }

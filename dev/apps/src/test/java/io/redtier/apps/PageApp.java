@@ -32,11 +32,6 @@ record PageApp(Path folder, Path repository, String policies, String arguments, 
         this(folder, repository, policies, arguments, null);
     }
 
-    /** Returns this packaged app on another Java. */
-    PageApp on(Path otherJava) {
-        return new PageApp(folder, repository, policies, arguments, otherJava);
-    }
-
     /** Returns what the latest run has printed so far. */
     String output() {
         return text(folder.resolve("output.txt"));

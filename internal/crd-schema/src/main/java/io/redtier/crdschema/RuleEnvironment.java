@@ -26,17 +26,15 @@ public final class RuleEnvironment {
             CelExtensions.strings(EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.REVERSE)));
 
     /** To evaluate rules. {@code self} has no static type, since values are maps and lists without one. */
-    static final Cel UNTYPED = CelFactory.legacyCelBuilder()
+    static final Cel UNTYPED = CelFactory.plannerCelBuilder()
             .setOptions(OPTIONS)
             .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
             .addVar("self", SimpleType.DYN)
             .addVar("oldSelf", SimpleType.DYN)
-            .addCompilerLibraries(STRINGS, CelExtensions.sets(OPTIONS), CelExtensions.optional())
-            .addRuntimeLibraries(STRINGS, CelExtensions.sets(OPTIONS), CelExtensions.optional())
+            .addCompilerLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
+            .addRuntimeLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
             .addFunctionDeclarations(QuantityFunctions.declarations())
             .addFunctionBindings(QuantityFunctions.bindings())
-            .addFunctionDeclarations(FormatFunction.declaration())
-            .addFunctionBindings(FormatFunction.binding())
             .build();
 
     private RuleEnvironment() {}
@@ -51,9 +49,8 @@ public final class RuleEnvironment {
                 .addVar("self", self)
                 .addVar("oldSelf", old)
                 .setTypeProvider(objects)
-                .addLibraries(STRINGS, CelExtensions.sets(OPTIONS), CelExtensions.optional())
+                .addLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
                 .addFunctionDeclarations(QuantityFunctions.declarations())
-                .addFunctionDeclarations(FormatFunction.declaration())
                 .build();
     }
 }

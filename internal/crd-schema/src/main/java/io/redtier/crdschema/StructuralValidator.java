@@ -4,13 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.path.PathType;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,30 +37,30 @@ final class StructuralValidator {
     private static final List<String> TEXT_KEYWORDS = List.of("maxLength", "minLength", "pattern");
 
     private final JsonNode document;
-    private final JsonSchema schema;
+    private final Schema schema;
 
     StructuralValidator(JSONSchemaProps props) {
         this.document = JsonSchemas.convert(props);
         // Draft 4 is what the schemas of CustomResourceDefinitions descend from: exclusiveMinimum is a boolean in both.
-        this.schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V4)
-                .getSchema(
-                        document,
-                        SchemaValidatorsConfig.builder()
-                                .pathType(PathType.JSON_POINTER)
-                                .formatAssertionsEnabled(true)
-                                .build());
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder()
+                .pathType(PathType.JSON_POINTER)
+                .formatAssertionsEnabled(true)
+                .build();
+        this.schema = SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_4, registry -> registry.schemaRegistryConfig(config))
+                .getSchema(document);
     }
 
     /** Everything that is wrong with {@code object}, except in what is unchanged since {@code old}. */
     List<Cause> validate(ObjectNode object, Correlation old) {
         Set<Cause> causes = new LinkedHashSet<>();
         Map<String, Integer> texts = new HashMap<>();
-        List<ValidationMessage> messages = new ArrayList<>(schema.validate(object));
-        messages.sort(Comparator.comparingInt(message -> TEXT_KEYWORDS.indexOf(message.getType())));
-        for (ValidationMessage message : messages) {
+        List<com.networknt.schema.Error> messages = new ArrayList<>(schema.validate(object));
+        messages.sort(Comparator.comparingInt(message -> TEXT_KEYWORDS.indexOf(message.getKeyword())));
+        for (com.networknt.schema.Error message : messages) {
             Place place = place(message.getInstanceLocation(), object, old);
             boolean further =
-                    TEXT_KEYWORDS.contains(message.getType()) && texts.merge(place.path(), 1, Integer::sum) > 1;
+                    TEXT_KEYWORDS.contains(message.getKeyword()) && texts.merge(place.path(), 1, Integer::sum) > 1;
             if (place.unchanged() || further) {
                 continue;
             }
@@ -87,7 +86,7 @@ final class StructuralValidator {
         }
     }
 
-    private static Alternative alternative(JsonNodePath keyword) {
+    private static Alternative alternative(NodePath keyword) {
         for (int i = 0; i < keyword.getNameCount(); i++) {
             boolean isField = i > 0 && keyword.getName(i - 1).equals("properties");
             if (COMBINING.containsKey(keyword.getName(i)) && !isField) {
@@ -98,14 +97,14 @@ final class StructuralValidator {
         return null;
     }
 
-    private Cause cause(ValidationMessage message, Place place) {
-        JsonNodePath keyword = message.getEvaluationPath();
+    private Cause cause(com.networknt.schema.Error message, Place place) {
+        NodePath keyword = message.getEvaluationPath();
         String path = place.path();
         JsonNode value = place.value();
         JsonNode expected = message.getSchemaNode();
         String at = path + " in body ";
         String bound = expected.asText();
-        return switch (message.getType()) {
+        return switch (message.getKeyword()) {
             case "type" ->
                 Cause.wrongType(
                         path, typeOf(value), at + "must be of type " + types(expected) + ": \"" + typeOf(value) + "\"");
@@ -135,7 +134,7 @@ final class StructuralValidator {
     }
 
     /** Whether the bound at this place in the schema is itself not allowed. */
-    private boolean exclusive(JsonNodePath keyword) {
+    private boolean exclusive(NodePath keyword) {
         JsonNode parent = document;
         for (int i = 0; i < keyword.getNameCount() - 1; i++) {
             parent = parent.isArray()
@@ -178,7 +177,7 @@ final class StructuralValidator {
     /** A place in an object: its path as an API server writes it, its value, and whether that is as it was. */
     private record Place(String path, JsonNode value, boolean unchanged) {}
 
-    private static Place place(JsonNodePath location, JsonNode object, Correlation old) {
+    private static Place place(NodePath location, JsonNode object, Correlation old) {
         StringBuilder path = new StringBuilder();
         JsonNode value = object;
         Correlation before = old;

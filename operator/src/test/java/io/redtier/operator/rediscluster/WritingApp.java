@@ -77,7 +77,7 @@ public final class WritingApp implements AutoCloseable {
                         : Optional.empty();
             }
 
-            /** One client must follow the replaced pods. */
+            // One client must follow the replaced pods.
             @Override
             public boolean reconnects() {
                 return false;

@@ -49,6 +49,7 @@ public final class RunningPuts {
     }
 
     /** Completes when the puts of the targets that are running now have ended. Never fails. */
+    @SuppressWarnings("UndefinedEquals") // Identity is intended.
     public CompletableFuture<Void> ended(List<Target> targets) {
         Set<CompletableFuture<Void>> earlier = new HashSet<>();
         for (Target target : targets.contains(Target.ALL) ? running.keySet() : targets) {

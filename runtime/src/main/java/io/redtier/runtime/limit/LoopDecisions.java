@@ -32,6 +32,7 @@ public final class LoopDecisions {
      *
      * @return false if the check must be passed to {@link ProxyRateLimiter#finishChecks}; the listener is not called then
      */
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     public static boolean finish(LoopCalls redis, StartedCheck check, Listener listener) {
         if (!(check instanceof MatchedRequest matched)
                 || !(matched.limiter() instanceof ScriptedRateLimiter limiter)

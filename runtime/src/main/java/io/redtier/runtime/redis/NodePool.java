@@ -18,7 +18,7 @@ final class NodePool extends ConnectionPool implements ConnectionProvider {
     NodePool(HostAndPort address, JedisClientConfig config, ConnectionPoolConfig pool) {
         super(
                 new ConnectionFactory(address, config) {
-                    /** Closing a TLS socket waits for the node until the socket's timeout. */
+                    // Closing a TLS socket waits for the node until the socket's timeout.
                     @Override
                     public void destroyObject(PooledObject<Connection> pooled) throws Exception {
                         try {

@@ -164,6 +164,7 @@ class ObjectValuesIT {
 
     @ParameterizedTest
     @MethodSource("unstorable")
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     void aValueThatWouldBeAlteredIsReturnedButNotStored(Object value) {
         ObjectCache cache = app.cache(Object.class);
         cache.preparePut("unstorable", "earlier").run();

@@ -35,6 +35,7 @@ class ReplyDecoderTest {
         assertThatThrownBy(() -> decode(input, 3)).isInstanceOf(ProtocolException.class);
     }
 
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     private static List<Object> decode(String input, int size) throws ProtocolException {
         ReplyDecoder decoder = new ReplyDecoder(10);
         byte[] bytes = input.getBytes(ISO_8859_1);

@@ -81,6 +81,7 @@ public class Database {
      * The same for a {@code SELECT} whose answer may be a moment old: from the replica where there is one, so that the primary has
      * its time for what only it can do; from the primary while the replica is away.
      */
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     public <T> List<T> queryReplica(String sql, Row<T> row, Object... arguments) {
         if (replica != primary && System.nanoTime() - replicaFrom >= 0) {
             try {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The JVM options that depend on the Java version. An older JVM rejects some of them. Pure.
+ * The JVM options that belong to the AOT cache and its training. Pure.
  *
  * <p>These alternatives were measured in single runs, with exact limits for 10,000 subjects and a noise of 5%, and are
  * not used:
@@ -18,19 +18,10 @@ import java.util.List;
  * </ul>
  */
 final class JvmOptions {
-    private static final int FIRST_WITH_AOT_CACHE = 25;
-
     private JvmOptions() {}
 
-    static boolean supportsCache(int javaVersion) {
-        return javaVersion >= FIRST_WITH_AOT_CACHE;
-    }
-
     /** Returns the options that the training run and the image must share. */
-    static List<String> of(int javaVersion) {
-        if (!supportsCache(javaVersion)) {
-            return List.of();
-        }
+    static List<String> shared() {
         return List.of(
                 // Netty needs both, and the JVM would print warnings about them.
                 "--enable-native-access=ALL-UNNAMED",

@@ -28,17 +28,16 @@ public final class Training {
     public static void main(String[] arguments) throws Exception {
         Path directory = Path.of(arguments[0]).toAbsolutePath();
         Duration duration = Duration.ofSeconds(Long.parseLong(arguments[1]));
-        int javaVersion = Runtime.version().feature();
         Path cache = directory.resolve("sidecar.aot");
-        addOptions(directory, JvmOptions.of(javaVersion));
-        if (JvmOptions.supportsCache(javaVersion) && !duration.isZero()) {
+        addOptions(directory, JvmOptions.shared());
+        if (!duration.isZero()) {
             run(directory, List.of("-XX:AOTCacheOutput=" + cache), duration);
         }
         // JVMs other than HotSpot ignore the option.
         if (Files.exists(cache)) {
             addOptions(directory, JvmOptions.using(cache));
         }
-        System.out.println("Prepared the sidecar for Java " + javaVersion
+        System.out.println("Prepared the sidecar for Java " + Runtime.version().feature()
                 + (Files.exists(cache) ? ", with" : ", without") + " an AOT cache");
     }
 

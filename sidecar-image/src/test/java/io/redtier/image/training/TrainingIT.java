@@ -11,14 +11,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the training with the JVM of the tests. The scenario images checks the AOT cache of Java 25. */
+/** Runs the training with the JVM of the tests. The scenario images checks the AOT cache. */
 class TrainingIT {
     private static final Path PACKAGED = Path.of("target").toAbsolutePath();
 
     @Test
     void theTrainingLoadsTheClassesOfLimitsAndCaching(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes.log");
-        List<String> options = new ArrayList<>(JvmOptions.of(Runtime.version().feature()));
+        List<String> options = new ArrayList<>(JvmOptions.shared());
         options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + log));
 
         Training.run(PACKAGED, options, Duration.ZERO);

@@ -146,6 +146,7 @@ final class ConnectionMemory extends ChannelDuplexHandler {
     /** Sees the decoded requests of HTTP/1. */
     private final class Heads extends ChannelInboundHandlerAdapter {
         @Override
+        @SuppressWarnings("ReferenceEquality") // Identity is intended.
         public void channelRead(ChannelHandlerContext context, Object message) {
             decoded = true;
             if (message instanceof DefaultHttpRequest request) {

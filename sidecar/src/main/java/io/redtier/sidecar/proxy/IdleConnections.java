@@ -116,6 +116,7 @@ final class IdleConnections {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // Identity is intended.
         public void channelRead(ChannelHandlerContext context, Object message) {
             hasRead = true;
             if (isWithinPipelinedRequest() && isMalformedBody(message)) {
@@ -173,6 +174,7 @@ final class IdleConnections {
                     && content.decoderResult().isFailure();
         }
 
+        @SuppressWarnings("ReferenceEquality") // Identity is intended.
         private boolean isWithinPipelinedRequest() {
             return !whole && last != null && newestHeaders != null && newestHeaders != last.headers();
         }

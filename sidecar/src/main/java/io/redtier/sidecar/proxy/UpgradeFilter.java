@@ -11,8 +11,9 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.redtier.sidecar.internals.Channels;
 
 /**
- * Keeps a connection on HTTP/1.1 if its first request asks for HTTP/2 and is an upload. Vert.x would read that body without flow
- * control, and would switch protocols before a 100 (Continue). One per connection.
+ * Removes each request for HTTP/2 that cannot be granted, which Vert.x would answer with 400. Only the first request of a
+ * connection can upgrade, and only if it is no upload: Vert.x would read that body without flow control, and would switch
+ * protocols before a 100 (Continue). One per connection.
  */
 final class UpgradeFilter extends ChannelInboundHandlerAdapter {
     /** About the flow control window of a stream. */
@@ -32,7 +33,7 @@ final class UpgradeFilter extends ChannelInboundHandlerAdapter {
         }
         ChannelHandlerContext upgrade = Channels.upgradeHandler(pipeline);
         if (upgrade != null) {
-            pipeline.addBefore(upgrade.name(), null, new FirstRequest());
+            pipeline.addBefore(upgrade.name(), null, new Requests());
         }
         if (!Channels.isDetectingProtocol(pipeline)) {
             pipeline.remove(this);
@@ -42,20 +43,27 @@ final class UpgradeFilter extends ChannelInboundHandlerAdapter {
 
     private static boolean canUpgrade(HttpRequest request) {
         return request.decoderResult().isSuccess()
+                && request.headers().contains("HTTP2-Settings")
                 && !HttpUtil.is100ContinueExpected(request)
                 && !HttpUtil.isTransferEncodingChunked(request)
                 && HttpUtil.getContentLength(request, 0L) <= MAX_BODY;
     }
 
-    private static final class FirstRequest extends ChannelInboundHandlerAdapter {
+    private static final class Requests extends ChannelInboundHandlerAdapter {
+        private boolean first = true;
+
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            if (message instanceof HttpRequest request
-                    && request.headers().contains(HttpHeaderNames.UPGRADE, "h2c", true)
-                    && !canUpgrade(request)) {
-                request.headers().remove(HttpHeaderNames.UPGRADE);
+            if (message instanceof HttpRequest request) {
+                if (request.headers().contains(HttpHeaderNames.UPGRADE, "h2c", true)) {
+                    if (first && canUpgrade(request)) {
+                        context.pipeline().remove(this);
+                    } else {
+                        request.headers().remove(HttpHeaderNames.UPGRADE);
+                    }
+                }
+                first = false;
             }
-            context.pipeline().remove(this);
             context.fireChannelRead(message);
         }
     }

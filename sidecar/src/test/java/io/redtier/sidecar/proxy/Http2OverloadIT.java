@@ -191,7 +191,6 @@ class Http2OverloadIT {
                     .toList();
             assertThat(responses).allMatch(response -> response.join().statusCode() == 503);
         }
-        // Java 17 cannot close an HttpClient.
         started.get(2).connection().close();
 
         assertThat(shed()).isZero();

@@ -10,14 +10,10 @@ import javax.management.ObjectName;
 
 /** The bytes of the objects that survive a full garbage collection, by class. */
 record LiveHeap(Map<String, Long> bytes) {
-    /**
-     * Returns the smallest of three measurements. On Java 17, a closed TLS socket survives with its buffers until its
-     * finalizer has run, which another thread schedules some time after a collection.
-     */
+    /** Returns the smallest of three measurements, because cleaners release some objects only after a collection. */
     static LiveHeap measure() throws JMException {
         LiveHeap smallest = collect();
         for (int i = 0; i < 2; i++) {
-            System.runFinalization();
             LiveHeap next = collect();
             smallest = next.total() < smallest.total() ? next : smallest;
         }

@@ -163,7 +163,7 @@ final class SortedSetCommands {
     /** @param side 1 for what must be above the bound, -1 for below; one after "(" is itself beyond */
     private static boolean isBeyond(String bound, double score, int side) {
         boolean exclusive = bound.startsWith("(");
-        int order = side * Double.compare(score, bound(exclusive ? bound.substring(1) : bound));
+        int order = side * Integer.signum(Double.compare(score, bound(exclusive ? bound.substring(1) : bound)));
         return order < 0 || exclusive && order == 0;
     }
 

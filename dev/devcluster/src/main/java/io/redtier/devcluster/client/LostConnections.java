@@ -35,6 +35,7 @@ public final class LostConnections implements HttpClient.Factory {
     }
 
     /** The same object, whose clients and builders are wrapped, too. */
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     private static <T> T wrap(Class<T> type, Object target) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (REQUESTS.contains(method.getName())) {

@@ -33,7 +33,7 @@ public final class TargetedDirectives {
         }
         Dictionary dictionary;
         try {
-            dictionary = new Parser(lines).parseDictionary();
+            dictionary = Parser.parseDictionary(String.join(",", lines));
         } catch (ParseException e) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.redtier.manifests.read.Finding.Severity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +56,7 @@ public final class ManifestReader {
         try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
             // The first read detects the encoding. The reader itself would reject invalid bytes.
             int unused = reader.read(new char[0]);
-            String text = new String(content, reader.getEncoding());
+            String text = new String(content, Charset.forName(reader.getEncoding()));
             return BYTE_ORDER_MARK
                     .matcher(LINE_ENDING.matcher(text).replaceAll("\n"))
                     .replaceAll("");

@@ -76,7 +76,7 @@ public record Policy(
     /**
      * The result of validating a policy in isolation.
      *
-     * @param refusal why it is not read; {@link Reason#ACCEPTED} if there are no {@code errors}
+     * @param refusal why it is not read; the reason of acceptance if there are no {@code errors}
      * @param errors what is wrong with it for itself, each with field, value and remedy
      * @param doubts values that were taken earlier and are hardly meant, each with field and remedy
      */

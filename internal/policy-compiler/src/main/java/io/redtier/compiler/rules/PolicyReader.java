@@ -41,12 +41,12 @@ public final class PolicyReader {
 
     private PolicyReader() {}
 
-    /** Reads a CachePolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
+    /** Reads a CachePolicy; never fails: what is wrong with it is in {@link Policy.Validation#errors()}. */
     public static Policy read(CachePolicy policy) {
         return read(PolicyKind.CACHE, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
     }
 
-    /** Reads a RateLimitPolicy; never fails: what is wrong with it is in {@link Policy#errors()}. */
+    /** Reads a RateLimitPolicy; never fails: what is wrong with it is in {@link Policy.Validation#errors()}. */
     public static Policy read(RateLimitPolicy policy) {
         return read(PolicyKind.RATE_LIMIT, policy.getMetadata(), JSON.valueToTree(policy.getSpec()), List.of());
     }

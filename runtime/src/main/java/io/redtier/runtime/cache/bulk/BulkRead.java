@@ -216,8 +216,9 @@ public final class BulkRead<T> {
             take(
                     stored.keySet(),
                     key -> FoundValue.copy(requireNonNull(stored.get(key)), snapshot, requireNonNull(stores.get(key))));
-            acquire(asks.keySet(), (key, turn) -> asks.remove(key).finish(turn))
-                    .forEach((key, answer) -> wait.expect(key, reply(key, asks.remove(key), answer)));
+            acquire(asks.keySet(), (key, turn) -> requireNonNull(asks.remove(key))
+                            .finish(turn))
+                    .forEach((key, answer) -> wait.expect(key, reply(key, requireNonNull(asks.remove(key)), answer)));
         } catch (RedisUnavailableException e) {
             // Only one of several Redis nodes may be down, so callers that would fail ask for themselves.
             boolean passedOn = snapshot.policy().onRedisFailure().mode() != OnRedisFailure.Mode.Fail

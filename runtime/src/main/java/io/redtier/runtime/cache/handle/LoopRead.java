@@ -57,6 +57,7 @@ record LoopRead<T>(CacheSnapshot<T> snapshot, String key, int longest) {
         return tags.isDone() && !tags.isCompletedExceptionally();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     private @Nullable Read<T> read(CacheStore store, NearCache.Mark mark, Object reply) throws IOException {
         if (reply == null) {
             return new Read<>(null, true);

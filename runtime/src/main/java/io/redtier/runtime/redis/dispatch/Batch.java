@@ -137,6 +137,7 @@ public final class Batch {
     }
 
     /** Calls that cannot be merged keep their order, and so do those that can. */
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     public List<Part> parts() {
         List<Part> parts = new ArrayList<>(calls.size());
         Map<Kind, List<QueuedCall>> alike = new LinkedHashMap<>();

@@ -17,9 +17,8 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
- * A connection of a pool, to be closed by who has it. The pool takes it back in a monitor and waits for a lock there.
- * In Java 21 to 23 a virtual thread keeps its carrier meanwhile; if all of them did, who is next to have the lock would
- * get none. So virtual threads leave it to another one.
+ * A connection of a pool, which its borrower closes. A virtual thread leaves the return to a platform thread, because
+ * the pool may then open a replacement, which an interrupt would abort.
  */
 public record BorrowedConnection(Connection connection, Runnable returned) implements AutoCloseable {
 

@@ -12,8 +12,10 @@ public final class PooledExecutor implements CommandExecutor {
     private final NodeCalls calls;
     private final boolean bySlot;
 
-    /** @param connections of the server; closed with this */
-    /** @param bySlot whether only calls of one hash slot may be merged */
+    /**
+     * @param connections of the server; closed with this
+     * @param bySlot whether only calls of one hash slot may be merged
+     */
     public PooledExecutor(ConnectionProvider connections, ConnectionSettings settings, boolean bySlot) {
         this.connections = connections;
         this.calls = new NodeCalls(connections::getConnection, settings, bySlot);

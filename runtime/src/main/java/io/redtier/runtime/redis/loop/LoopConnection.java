@@ -179,6 +179,7 @@ final class LoopConnection implements EventLoop.Receiver {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     public void received(ByteBuffer bytes) {
         silent = false;
         lastReceived = System.nanoTime();

@@ -45,6 +45,7 @@ public final class MessageSocket {
      * @return its bytes, at least one; none at all when the other side has gone
      * @throws IOException when interrupted
      */
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     public byte[] receive() throws IOException {
         try {
             byte[] message = received.take();
