@@ -114,7 +114,11 @@ final class ExecutePhase {
                 pass.context.getSecondaryResources(Service.class),
                 Passwords.boundUser(cluster, pass.context).isPresent(),
                 state.error());
-        return new Prepared(state, draft, followed.flatMap(FollowReport::retryAfter), missing);
+        return new Prepared(
+                state.withError(state.error().or(maintained::error)),
+                draft,
+                followed.flatMap(FollowReport::retryAfter),
+                missing);
     }
 
     /** @param followed the Redis nodes to which a promotion moves the Services */

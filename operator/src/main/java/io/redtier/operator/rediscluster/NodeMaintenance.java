@@ -34,8 +34,13 @@ final class NodeMaintenance {
     /**
      * @param state without the slot moves whose fork has no room
      * @param conditions of the scripts, certificates and exporters
+     * @param error why a password rotation cannot finish
      */
-    record Maintained(ClusterState state, Optional<StatusCondition> users, List<StatusCondition> conditions) {}
+    record Maintained(
+            ClusterState state,
+            Optional<StatusCondition> users,
+            List<StatusCondition> conditions,
+            Optional<BlockingError> error) {}
 
     NodeMaintenance(
             UserReconciliation users,
@@ -55,11 +60,11 @@ final class NodeMaintenance {
     Maintained run(Reconciliation pass, Applied applied, Planned planned) {
         RedisCluster cluster = pass.cluster;
         Observed observed = applied.observed();
-        updateUsers(pass, applied);
+        Optional<BlockingError> error = updateUsers(pass, applied);
         scripts.killOverdue(cluster, observed.pods(), planned.state().nodes(), observed.credentials());
         ClusterState state = rewrites.startDue(pass, observed, planned.state());
         Maintained maintained =
-                describe(pass, observed, state, true, exporter.applyMonitor(cluster, pass.context.getClient()));
+                describe(pass, observed, state, true, exporter.applyMonitor(cluster, pass.context.getClient()), error);
         Optional<TlsFiles> files = observed.access().tls().files();
         if (files.isPresent()
                 && delivery.deliver(files.get(), observed.pods().data(), observed.credentials(), pass.context)) {
@@ -71,8 +76,8 @@ final class NodeMaintenance {
     /** Returns the same report without changing anything. */
     Maintained inspect(Reconciliation pass, Applied applied, Planned planned) {
         Observed observed = applied.observed();
-        return describe(
-                pass, observed, rewrites.riskyForks(pass, observed).applyTo(planned.state()), false, Optional.empty());
+        ClusterState state = rewrites.riskyForks(pass, observed).applyTo(planned.state());
+        return describe(pass, observed, state, false, Optional.empty(), Optional.empty());
     }
 
     private Maintained describe(
@@ -80,7 +85,8 @@ final class NodeMaintenance {
             Observed observed,
             ClusterState state,
             boolean loadsTrust,
-            Optional<String> monitorFailure) {
+            Optional<String> monitorFailure,
+            Optional<BlockingError> error) {
         RedisCluster cluster = pass.cluster;
         return new Maintained(
                 state,
@@ -90,10 +96,11 @@ final class NodeMaintenance {
                                 certificates.report(cluster, observed, loadsTrust, pass.context),
                                 exporter.report(cluster, monitorFailure, pass.context))
                         .flatMap(Optional::stream)
-                        .toList());
+                        .toList(),
+                error);
     }
 
-    private void updateUsers(Reconciliation pass, Applied applied) {
+    private Optional<BlockingError> updateUsers(Reconciliation pass, Applied applied) {
         Observed observed = applied.observed();
         ClusterAccess access = observed.access();
         users.apply(
@@ -108,6 +115,8 @@ final class NodeMaintenance {
             if (error.isEmpty() && applied.error().isEmpty()) {
                 pass.repeatWithin(Duration.ofSeconds(1));
             }
+            return error;
         }
+        return Optional.empty();
     }
 }

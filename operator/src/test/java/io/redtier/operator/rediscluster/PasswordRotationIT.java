@@ -58,6 +58,26 @@ class PasswordRotationIT {
     }
 
     @Test
+    void aSecretThatCannotBeUpdatedIsReported() {
+        String spec = "mode: Standalone\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi}\n";
+        try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "rotation-immutable", spec)) {
+            shop.awaitHealthy();
+            shop.client()
+                    .secrets()
+                    .inNamespace(shop.namespace())
+                    .withName("shop-auth")
+                    .edit(secret -> secret.edit().withImmutable(true).build());
+
+            shop.annotate("redtier.io/rotate-passwords", "now");
+
+            shop.awaitCondition("ConfigurationApplied", "False", "ApplyFailed");
+            assertThat(shop.condition("ConfigurationApplied").orElseThrow().getMessage())
+                    .contains("cannot update the Secret shop-auth");
+            shop.write(1, 0);
+        }
+    }
+
+    @Test
     @Slow
     void newPasswordsWorkBesideThePreviousOnesAndAFailoverIsPossible() {
         String spec = """
