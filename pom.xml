@@ -95,7 +95,8 @@
     <luaj.version>3.0.1</luaj.version>
     <slf4j.version>2.0.20</slf4j.version>
     <skipITs>false</skipITs>
-    <s3proxy.version>4.4.0</s3proxy.version>
+    <!-- S3StorageIT needs a store that ignores requests for encryption, which later versions confirm. -->
+    <s3proxy.version>4.0.0</s3proxy.version>
     <awssdk.version>2.61.10</awssdk.version>
     <structured-fields.version>0.6</structured-fields.version>
     <!-- For fabric8 and Quarkus. The modules of the sidecar image replace vertx.version and netty.version with the next two. -->

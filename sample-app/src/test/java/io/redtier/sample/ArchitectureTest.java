@@ -22,6 +22,9 @@ class ArchitectureTest {
     static final ArchRule anAppSeesOnlyThePublicPackagesOfTheRuntime = classes()
             .that()
             .resideInAPackage("io.redtier.sample..")
+            // It injects a fault for the page, with Jedis.
+            .and()
+            .doNotHaveSimpleName("RedisPause")
             .should()
             .onlyAccessClassesThat()
             .resideInAnyPackage(

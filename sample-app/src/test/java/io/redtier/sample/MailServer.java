@@ -29,6 +29,8 @@ final class MailServer implements AutoCloseable {
         return Map.of(
                 "SMTP_HOST", "127.0.0.1",
                 "SMTP_PORT", Integer.toString(server.getSmtp().getPort()),
+                // The server offers STARTTLS with a self-signed certificate.
+                "quarkus.mailer.start-tls", "DISABLED",
                 "shop.campaign.batch-size", "10",
                 "quarkus.log.category.\"com.icegreen\".level", "OFF");
     }

@@ -198,7 +198,7 @@ class CompressedValuesMemoryIT {
         try (Jedis jedis = redis.connect()) {
             String model = storedKey(jedis, "lowered", "model");
             String awaited = model.replace("model", "awaited");
-            // A loaded machine can make the sidecar give up on Redis.
+            // A loaded machine can make the sidecar give up on Redis, and answer with a bypass or a local lease.
             HttpResponse<String> response = patiently()
                     .until(
                             () -> {
@@ -209,9 +209,14 @@ class CompressedValuesMemoryIT {
                                         () -> call("GET", "lowered/keys/awaited"), task -> new Thread(task).start());
                                 patiently().until(() -> scriptCalls(jedis) > asked + 2 || waiter.isDone());
                                 jedis.copy(model, awaited, true);
-                                return waiter.join();
+                                HttpResponse<String> answer = waiter.join();
+                                if (answer.body().startsWith("{\"status\":\"miss\"")) {
+                                    String lease = new JsonObject(answer.body()).getString("lease");
+                                    call("DELETE", "lowered/keys/awaited/leases/" + lease);
+                                }
+                                return answer;
                             },
-                            answer -> !answer.body().equals("{\"status\":\"bypass\"}"));
+                            answer -> !answer.body().matches("\\{\"status\":\"(bypass|miss)\".*"));
 
             assertThat(response.statusCode()).as("%.300s", response.body()).isEqualTo(413);
         }

@@ -46,7 +46,7 @@ final class S3Server implements AutoCloseable {
                 s3proxy.ignore-unknown-headers=true
                 s3proxy.identity=%s
                 s3proxy.credential=%s
-                jclouds.provider=transient
+                jclouds.provider=transient-nio2
                 jclouds.identity=any
                 jclouds.credential=any
                 """.formatted(
