@@ -101,8 +101,11 @@ class ClusterBulkIT {
         RedisClusters.run(target, "SETSLOT", slot, "IMPORTING", RedisClusters.id(source));
         RedisClusters.run(source, "SETSLOT", slot, "MIGRATING", RedisClusters.id(target));
         // The value is there, and there is no lease: the node can't tell whether that has moved.
-        CompletableFuture<Boolean> one = CompletableFuture.supplyAsync(() -> products.invalidate("mover"));
-        CompletableFuture<Boolean> many = CompletableFuture.supplyAsync(() -> products.invalidateAll(Set.of("mover")));
+        CompletableFuture<Boolean> one = CompletableFuture.supplyAsync(
+                () -> products.invalidate("mover"), Thread.ofPlatform().daemon()::start);
+        CompletableFuture<Boolean> many = CompletableFuture.supplyAsync(
+                () -> products.invalidateAll(Set.of("mover")),
+                Thread.ofPlatform().daemon()::start);
         eventually("the node can't decide")
                 .until(() -> info(source, "errorstats", "errorstat_TRYAGAIN").matches(".*count=\\d{2,}"));
         assertThat(one).isNotDone();

@@ -146,7 +146,8 @@ class InvalidationOrderIT {
 
     private CompletionStage<?> inTransit(Supplier<?> write) {
         long before = link.transferred();
-        CompletionStage<?> running = CompletableFuture.supplyAsync(write);
+        CompletionStage<?> running =
+                CompletableFuture.supplyAsync(write, Thread.ofPlatform().daemon()::start);
         eventually().pollInterval(Duration.ofMillis(2)).until(link::transferred, actual -> actual > before + 20_000);
         return running;
     }

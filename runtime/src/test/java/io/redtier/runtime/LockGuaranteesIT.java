@@ -197,7 +197,8 @@ class LockGuaranteesIT {
             Instances.awaitConnected(redtier);
             redis.configSet("min-replicas-to-write", "1");
             CompletableFuture<Boolean> taken = CompletableFuture.supplyAsync(
-                    () -> redtier.lock("payment").tryAcquire("7").isPresent());
+                    () -> redtier.lock("payment").tryAcquire("7").isPresent(),
+                    Thread.ofPlatform().daemon()::start);
             eventually("it was refused").until(() -> redis.info("errorstats"), actual -> actual.contains("NOREPLICAS"));
             redis.configSet("min-replicas-to-write", "0");
             assertThat(taken.get(60, TimeUnit.SECONDS)).isTrue();

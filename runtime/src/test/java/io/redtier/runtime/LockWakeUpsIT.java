@@ -65,7 +65,9 @@ class LockWakeUpsIT {
         redis.set(KEY, "another owner");
         CompletableFuture<LockHandle> waiter = async
                 ? redtier.asyncLock("payment").acquire("7").toCompletableFuture()
-                : CompletableFuture.supplyAsync(() -> redtier.lock("payment").acquire("7"));
+                : CompletableFuture.supplyAsync(
+                        () -> redtier.lock("payment").acquire("7"),
+                        Thread.ofPlatform().daemon()::start);
         eventually().until(() -> redis.pubsubNumSub(CHANNEL).get(CHANNEL), actual -> actual == 1);
         return waiter;
     }

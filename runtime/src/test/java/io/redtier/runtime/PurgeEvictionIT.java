@@ -95,7 +95,8 @@ class PurgeEvictionIT {
             redis.clientPause(60_000, ClientPauseMode.WRITE);
             try {
                 assertThat(CompletableFuture.supplyAsync(
-                                () -> cache.get("42", key -> "new").value()))
+                                () -> cache.get("42", key -> "new").value(),
+                                Thread.ofPlatform().daemon()::start))
                         .succeedsWithin(Duration.ofSeconds(3))
                         .isEqualTo("old");
             } finally {

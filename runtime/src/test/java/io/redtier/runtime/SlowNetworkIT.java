@@ -184,7 +184,8 @@ class SlowNetworkIT {
         CompletableFuture<Boolean> put = api.equals("async")
                 ? async.put("key", LARGE).toCompletableFuture()
                 : CompletableFuture.supplyAsync(
-                        () -> api.equals("bulk") ? cache.putAll(Map.of("key", LARGE)) : cache.put("key", LARGE));
+                        () -> api.equals("bulk") ? cache.putAll(Map.of("key", LARGE)) : cache.put("key", LARGE),
+                        Thread.ofPlatform().daemon()::start);
         if (api.equals("async")) {
             assertThat(async.invalidate("key").toCompletableFuture().join()).isTrue();
         } else {

@@ -60,11 +60,13 @@ abstract class CacheContract {
         Cache<String> products = cache("products", String.class);
         AtomicInteger loads = new AtomicInteger();
         List<CompletableFuture<String>> readers = IntStream.range(0, 8)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> products.get("hot", key -> {
-                            loads.incrementAndGet();
-                            return "lamp";
-                        })
-                        .value()))
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> products.get("hot", key -> {
+                                    loads.incrementAndGet();
+                                    return "lamp";
+                                })
+                                .value(),
+                        Thread.ofPlatform().daemon()::start))
                 .toList();
         for (CompletableFuture<String> reader : readers) {
             assertThat(reader.get()).isEqualTo("lamp");

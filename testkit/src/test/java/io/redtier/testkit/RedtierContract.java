@@ -41,7 +41,8 @@ abstract class RedtierContract extends CacheContract {
         LockHandle first = payment.tryAcquire("7").orElseThrow();
         assertThat(payment.tryAcquire("7")).isEmpty();
         assertThat(payment.tryAcquire("8")).isPresent();
-        CompletableFuture<LockHandle> second = CompletableFuture.supplyAsync(() -> payment.acquire("7"));
+        CompletableFuture<LockHandle> second = CompletableFuture.supplyAsync(
+                () -> payment.acquire("7"), Thread.ofPlatform().daemon()::start);
         first.close();
         assertThat(second.get().isHeld()).isTrue();
         assertThat(second.get().fencingToken().orElseThrow())

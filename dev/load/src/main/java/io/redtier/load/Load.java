@@ -71,7 +71,8 @@ public final class Load implements Callable<Integer> {
                 ? new Writer(new Target(way, host, port, primaryName, user, password), prefix, confirm)
                 : new Writer(this::bound, prefix, confirm);
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> writer.writeUntil(ended::isDone));
+        CompletableFuture<Void> writing = CompletableFuture.runAsync(
+                () -> writer.writeUntil(ended::isDone), Thread.ofPlatform().daemon()::start);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null && !line.equals("end"); line = commands.readLine()) {
             System.out.println(writer.count());

@@ -154,7 +154,8 @@ class BackupIT {
 
         Client client = new Client("127.0.1.9", directory);
         CompletableFuture<Integer> status = CompletableFuture.supplyAsync(
-                () -> Backup.run("restore", environment(folder(volume), "shop/cache/one", List.of(), client.host())));
+                () -> Backup.run("restore", environment(folder(volume), "shop/cache/one", List.of(), client.host())),
+                Thread.ofPlatform().daemon()::start);
 
         eventually("the good shard is given out").until(() -> client.fetch(0));
         assertThat(client.fetch(1)).isFalse();
@@ -261,7 +262,8 @@ class BackupIT {
         Map<String, String> job = environment(folder(directory.resolve("volume")), "shop/cache/one", List.of(), host);
         Process script = builder.start();
         try {
-            assertThat(CompletableFuture.supplyAsync(() -> Backup.run("backup", job)))
+            assertThat(CompletableFuture.supplyAsync(
+                            () -> Backup.run("backup", job), Thread.ofPlatform().daemon()::start))
                     .succeedsWithin(Waits.LIMIT)
                     .isEqualTo(0);
         } finally {
@@ -289,7 +291,8 @@ class BackupIT {
     private int make(Destination destination, String path, List<String> expired) throws Exception {
         Client client = new Client("127.0.1." + (10 + Math.abs(path.hashCode() % 60)), directory);
         CompletableFuture<Integer> status = CompletableFuture.supplyAsync(
-                () -> Backup.run("backup", environment(destination, path, expired, client.host())));
+                () -> Backup.run("backup", environment(destination, path, expired, client.host())),
+                Thread.ofPlatform().daemon()::start);
         for (int shard = 0; shard < 2; shard++) {
             int number = shard;
             eventually("shard " + shard + " can be fetched, or the backup has failed")

@@ -56,7 +56,8 @@ class PrefixHandoverMockTest {
                 Jedis admin = world.redis().connect()) {
             previous.auth(secrets.binding("username"), secrets.binding("password"));
             CompletableFuture<List<String>> blocked = CompletableFuture.supplyAsync(
-                            () -> previous.blpop(0, "orders:eu:jobs"))
+                            () -> previous.blpop(0, "orders:eu:jobs"),
+                            Thread.ofPlatform().daemon()::start)
                     .exceptionally(denied -> null);
             world.eventually("the client is blocked", () -> assertThat(admin.clientList())
                     .contains("cmd=blpop"));

@@ -171,9 +171,11 @@ class OperationPairsChaosIT {
             case PRIMARY_KILLED -> {
                 String killed = shop.status().getCurrentPrimary();
                 shop.kill(killed);
-                CompletableFuture<Void> replaced = CompletableFuture.runAsync(() -> awaitThat(
-                        "a replica replaces " + killed,
-                        () -> !killed.equals(shop.status().getLastPrimary())));
+                CompletableFuture<Void> replaced = CompletableFuture.runAsync(
+                        () -> awaitThat(
+                                "a replica replaces " + killed,
+                                () -> !killed.equals(shop.status().getLastPrimary())),
+                        Thread.ofPlatform().daemon()::start);
                 yield replaced::join;
             }
         };

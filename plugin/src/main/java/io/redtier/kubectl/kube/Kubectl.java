@@ -251,8 +251,11 @@ public final class Kubectl {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }
-            CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
-            CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+            // Not in the common pool, which has a single thread on two CPUs.
+            CompletableFuture<String> out = CompletableFuture.supplyAsync(
+                    () -> text(process.getInputStream()), Thread.ofPlatform().daemon()::start);
+            CompletableFuture<String> err = CompletableFuture.supplyAsync(
+                    () -> text(process.getErrorStream()), Thread.ofPlatform().daemon()::start);
             long patience = target.timeout().plus(MARGIN).toMillis();
             if (!process.waitFor(patience, TimeUnit.MILLISECONDS)) {
                 throw new PluginFailure(

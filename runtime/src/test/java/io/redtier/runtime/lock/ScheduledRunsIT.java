@@ -35,7 +35,8 @@ class ScheduledRunsIT {
                 Redtier second = start(REDIS.server().address(), Duration.ZERO);
                 Jedis redis = REDIS.server().connect()) {
             redis.clientPause(2000, ClientPauseMode.WRITE);
-            CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> runs(second, HOURLY));
+            CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(
+                    () -> runs(second, HOURLY), Thread.ofPlatform().daemon()::start);
 
             assertThat(List.of(runs(first, HOURLY), other.join())).containsExactlyInAnyOrder(true, false);
         }
@@ -48,7 +49,8 @@ class ScheduledRunsIT {
             assertThat(runs(redtier, Tick.ofFixedRate("loads-the-scripts", Duration.ofHours(1))))
                     .isTrue();
             proxy.loseEvery(1);
-            CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(() -> runs(redtier, HOURLY));
+            CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(
+                    () -> runs(redtier, HOURLY), Thread.ofPlatform().daemon()::start);
             eventually().until(() -> proxy.lost() >= 3 || ran.isDone());
             proxy.loseEvery(Integer.MAX_VALUE);
 

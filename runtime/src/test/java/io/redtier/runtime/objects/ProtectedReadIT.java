@@ -61,7 +61,8 @@ class ProtectedReadIT {
             Read first = one.cache(String.class).readProtected("key", () -> true);
 
             Read second = CompletableFuture.supplyAsync(
-                            () -> app.cache(String.class).readProtected("key", () -> false))
+                            () -> app.cache(String.class).readProtected("key", () -> false),
+                            Thread.ofPlatform().daemon()::start)
                     .get(20, TimeUnit.SECONDS);
 
             assertThat(second.hit()).isNull();
@@ -82,7 +83,8 @@ class ProtectedReadIT {
             AtomicInteger checks = new AtomicInteger();
 
             CompletableFuture<Read> second = CompletableFuture.supplyAsync(
-                    () -> app.cache(String.class).readProtected("key", () -> checks.incrementAndGet() > 0));
+                    () -> app.cache(String.class).readProtected("key", () -> checks.incrementAndGet() > 0),
+                    Thread.ofPlatform().daemon()::start);
             eventually().until(() -> waits(app), actual -> actual == 1);
             first.prepareStore("first").run();
 

@@ -107,7 +107,9 @@ class PolicyStoreTest {
     @Test
     void instancesAreToldWhileAPolicyChanges() throws Exception {
         synchronized (store) {
-            assertThat(CompletableFuture.supplyAsync(() -> store.instances(CLUSTER))
+            assertThat(CompletableFuture.supplyAsync(
+                                    () -> store.instances(CLUSTER),
+                                    Thread.ofPlatform().daemon()::start)
                             .get(30, TimeUnit.SECONDS))
                     .isEqualTo(1);
         }

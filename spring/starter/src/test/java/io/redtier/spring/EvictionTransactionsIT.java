@@ -49,7 +49,9 @@ class EvictionTransactionsIT {
                 prices.put("cached");
                 transaction.executeWithoutResult(status -> {
                     eviction.run();
-                    assertThat(CompletableFuture.supplyAsync(() -> prices.read("old"))
+                    assertThat(CompletableFuture.supplyAsync(
+                                            () -> prices.read("old"),
+                                            Thread.ofPlatform().daemon()::start)
                                     .join())
                             .isEqualTo("old");
                 });

@@ -222,13 +222,15 @@ class SpringCacheIT {
     @Test
     void withSyncOneInstanceLoads() throws IOException {
         List<CompletableFuture<Product>> all = IntStream.range(0, 20)
-                .mapToObj(i -> CompletableFuture.supplyAsync(() -> {
-                    try {
-                        return (i % 2 == 0 ? one() : other()).findOnce("hot");
-                    } catch (IOException e) {
-                        throw new IllegalStateException(e);
-                    }
-                }))
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return (i % 2 == 0 ? one() : other()).findOnce("hot");
+                            } catch (IOException e) {
+                                throw new IllegalStateException(e);
+                            }
+                        },
+                        Thread.ofPlatform().daemon()::start))
                 .toList();
         all.forEach(CompletableFuture::join);
 

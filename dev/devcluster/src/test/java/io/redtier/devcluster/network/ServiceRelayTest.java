@@ -68,15 +68,17 @@ class ServiceRelayTest {
         relay.update(Map.of(service, List.of(address(pods.get(0)))));
         byte[] sent = new byte[LARGE];
         new Random(1).nextBytes(sent);
-        CompletableFuture<Void> echo = CompletableFuture.runAsync(() -> {
-            try (Socket pod = pods.get(0).accept()) {
-                // Only after the client's end: so nothing flows back until all has arrived.
-                byte[] all = pod.getInputStream().readAllBytes();
-                pod.getOutputStream().write(all);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        CompletableFuture<Void> echo = CompletableFuture.runAsync(
+                () -> {
+                    try (Socket pod = pods.get(0).accept()) {
+                        // Only after the client's end: so nothing flows back until all has arrived.
+                        byte[] all = pod.getInputStream().readAllBytes();
+                        pod.getOutputStream().write(all);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
 
         try (Socket client = connect()) {
             OutputStream out = client.getOutputStream();

@@ -98,9 +98,11 @@ public final class FollowStep {
         if (!Placeholder.is(cluster)
                 && Following.isFollowing(cluster)
                 && cluster.getSpec().getSource().getPromote() != null) {
-            CompletableFuture.runAsync(() -> migration
-                            .abort(cluster, SourceChecks.external(cluster, client))
-                            .ifPresent(fenced -> LOG.warn(fenced.message())))
+            CompletableFuture.runAsync(
+                            () -> migration
+                                    .abort(cluster, SourceChecks.external(cluster, client))
+                                    .ifPresent(fenced -> LOG.warn(fenced.message())),
+                            Thread::startVirtualThread)
                     .exceptionally(e -> {
                         LOG.warnf(
                                 "Could not check the source of a deleted RedisCluster for a fence: %s", e.getMessage());

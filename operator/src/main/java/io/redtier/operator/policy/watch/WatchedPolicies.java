@@ -103,10 +103,11 @@ final class WatchedPolicies {
         } catch (KubernetesClientException e) {
             // A policy or its Secret had to be read on demand. Without a retry, the change would be lost.
             if (cachePolicies.informers().stream().anyMatch(SharedIndexInformer::isRunning) && retried.add(id)) {
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
-                    retried.remove(id);
-                    index(id);
-                });
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread)
+                        .execute(() -> {
+                            retried.remove(id);
+                            index(id);
+                        });
             }
         }
     }

@@ -52,7 +52,8 @@ class SelectedPodsReleaseTest {
 
     @Test
     void whoWaitsForAnAnswerHoldsNobodyWhoReleasesTheSelector() throws IOException {
-        CompletableFuture<Boolean> asked = CompletableFuture.supplyAsync(() -> pods.any(BOOKS, SELECTOR));
+        CompletableFuture<Boolean> asked = CompletableFuture.supplyAsync(
+                () -> pods.any(BOOKS, SELECTOR), Thread.ofPlatform().daemon()::start);
         try (Socket request = silent.accept()) {
             assertThat(request.getInputStream().read()).isEqualTo('G');
             assertThat(asked).isNotDone();

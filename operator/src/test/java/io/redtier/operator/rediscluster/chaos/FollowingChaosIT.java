@@ -107,7 +107,8 @@ class FollowingChaosIT {
             awaitReplicated(source, second, "with a new operator");
 
             List<String> pods = uids(shop.pods(Labels.REDIS));
-            CompletableFuture<Long> acknowledged = CompletableFuture.supplyAsync(() -> countUntilRejected(second));
+            CompletableFuture<Long> acknowledged = CompletableFuture.supplyAsync(
+                    () -> countUntilRejected(second), Thread.ofPlatform().daemon()::start);
             shop.apply(SENTINEL.formatted("190Mi", ", promote: StopWrites"));
             source.awaitPhase(SourcePhase.Promoted);
             shop.awaitHealthy();

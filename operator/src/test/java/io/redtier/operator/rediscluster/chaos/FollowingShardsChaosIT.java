@@ -72,7 +72,8 @@ class FollowingShardsChaosIT {
         try (SourceCluster source = new SourceCluster(directory);
                 RedisClusterClient app = source.client();
                 ClusterUnderTest shop = follow("migrating", spec, source, app)) {
-            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeUntil(finished, app));
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                    () -> writeUntil(finished, app), Thread.ofPlatform().daemon()::start);
             try {
                 awaitFollowing(shop, app, "copied", 4);
                 try (Jedis jedis = connect(shop, pod(shop, "shop-0"))) {

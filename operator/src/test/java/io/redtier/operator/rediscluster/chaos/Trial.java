@@ -120,7 +120,8 @@ final class Trial {
     private Duration perform(Runnable act) {
         AtomicBoolean done = new AtomicBoolean();
         List<CompletableFuture<Void>> writing = Stream.of(plain, confirming)
-                .map(writer -> CompletableFuture.runAsync(() -> writer.writeUntil(done::get)))
+                .map(writer -> CompletableFuture.runAsync(
+                        () -> writer.writeUntil(done::get), Thread.ofPlatform().daemon()::start))
                 .toList();
         try {
             awaitWrites();

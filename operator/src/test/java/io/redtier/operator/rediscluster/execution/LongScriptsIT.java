@@ -85,13 +85,15 @@ class LongScriptsIT {
     }
 
     private static CompletableFuture<Void> run(NodeStatus node, String script) {
-        return CompletableFuture.runAsync(() -> {
-            try (Jedis guest = new Jedis(node.getIp(), 6379, 120_000)) {
-                guest.auth("guest", "guest");
-                guest.eval(script);
-            } catch (JedisException e) {
-                // It was ended.
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (Jedis guest = new Jedis(node.getIp(), 6379, 120_000)) {
+                        guest.auth("guest", "guest");
+                        guest.eval(script);
+                    } catch (JedisException e) {
+                        // It was ended.
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 }

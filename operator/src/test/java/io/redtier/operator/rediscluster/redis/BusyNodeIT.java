@@ -266,15 +266,17 @@ class BusyNodeIT {
     }
 
     private CompletableFuture<Void> run(String user, Consumer<Jedis> script) {
-        return CompletableFuture.runAsync(() -> {
-            try (Jedis client = new Jedis(pods.ip(NODE), 6379, 120_000)) {
-                client.auth(user, user.equals("default") ? LocalPods.PASSWORD : user);
-                client.clientSetname("app-of-" + user);
-                script.accept(client);
-            } catch (JedisException e) {
-                // It is ended.
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (Jedis client = new Jedis(pods.ip(NODE), 6379, 120_000)) {
+                        client.auth(user, user.equals("default") ? LocalPods.PASSWORD : user);
+                        client.clientSetname("app-of-" + user);
+                        script.accept(client);
+                    } catch (JedisException e) {
+                        // It is ended.
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 
     @Test
@@ -307,14 +309,16 @@ class BusyNodeIT {
     }
 
     private CompletableFuture<Void> runForEver() {
-        return CompletableFuture.runAsync(() -> {
-            try (Jedis client = new Jedis(pods.ip(NODE), 6379, 120_000)) {
-                client.auth(LocalPods.PASSWORD);
-                client.eval("while true do end");
-            } catch (JedisException e) {
-                // It is ended.
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (Jedis client = new Jedis(pods.ip(NODE), 6379, 120_000)) {
+                        client.auth(LocalPods.PASSWORD);
+                        client.eval("while true do end");
+                    } catch (JedisException e) {
+                        // It is ended.
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 
     private boolean isSilent() {

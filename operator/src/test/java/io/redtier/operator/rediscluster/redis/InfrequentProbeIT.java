@@ -112,7 +112,8 @@ class InfrequentProbeIT {
         assertThat(pods.log(NODE)).contains("not connected to its primary");
 
         redis.configResetStat();
-        CompletableFuture<Integer> waiting = CompletableFuture.supplyAsync(() -> probe(NODE, MANY_CHECKS));
+        CompletableFuture<Integer> waiting = CompletableFuture.supplyAsync(
+                () -> probe(NODE, MANY_CHECKS), Thread.ofPlatform().daemon()::start);
         eventually("the probe has repeated its check").until(() -> connections(), seen -> seen >= 2);
         redis.replicaofNoOne();
         assertThat(waiting.join()).isZero();

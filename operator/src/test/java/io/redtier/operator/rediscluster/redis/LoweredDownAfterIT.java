@@ -167,7 +167,8 @@ class LoweredDownAfterIT {
     private static CompletableFuture<Void> lowerWithoutACrash(LocalSentinels shop) {
         String address = shop.pods.ip(shop.untilHealthy());
         Lower lower = new Lower(shop.observe().sentinels(), address, "test");
-        CompletableFuture<Void> step = CompletableFuture.runAsync(() -> shop.execute(lower));
+        CompletableFuture<Void> step = CompletableFuture.runAsync(
+                () -> shop.execute(lower), Thread.ofPlatform().daemon()::start);
         eventually("all sentinels have the lowered value").until(() -> SENTINELS.stream()
                 .allMatch(pod -> shop.pods.log(pod).contains(SETTING + LOWERED_MILLIS)));
         return step;

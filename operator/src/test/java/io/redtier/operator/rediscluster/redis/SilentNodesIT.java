@@ -44,7 +44,8 @@ class SilentNodesIT {
             frozen.add(new ServerSocket(6379, 8, InetAddress.getByName(network + i)));
         }
         try {
-            CompletableFuture<ClusterView> slow = CompletableFuture.supplyAsync(() -> look("slow", MANY, 1));
+            CompletableFuture<ClusterView> slow = CompletableFuture.supplyAsync(
+                    () -> look("slow", MANY, 1), Thread.ofPlatform().daemon()::start);
             for (ServerSocket socket : frozen) {
                 taken.add(socket.accept());
             }

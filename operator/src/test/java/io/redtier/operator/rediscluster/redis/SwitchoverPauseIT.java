@@ -119,7 +119,8 @@ class SwitchoverPauseIT {
     void theHookKeepsWritesPausedIfTheSentinelsFailOverDuringTheCatchUp() {
         send(step.replicas().get(1), "CLIENT", "PAUSE", "90000", "WRITE");
         send(step.primary(), "INCR", "count");
-        CompletableFuture<Void> hook = CompletableFuture.runAsync(this::runHook);
+        CompletableFuture<Void> hook =
+                CompletableFuture.runAsync(this::runHook, Thread.ofPlatform().daemon()::start);
         try (Jedis primary = open(step.primary().ip())) {
             eventually().until(() -> primary.info("commandstats"), seen -> seen.contains("client|pause"));
         }
@@ -152,7 +153,8 @@ class SwitchoverPauseIT {
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             plan();
-            CompletableFuture<Long> pause = CompletableFuture.supplyAsync(this::longestPauseMillis);
+            CompletableFuture<Long> pause = CompletableFuture.supplyAsync(
+                    this::longestPauseMillis, Thread.ofPlatform().daemon()::start);
             // Varies the phase of the servers' timers.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(200_000_000, 1_200_000_000));
             switchover.run();
@@ -225,7 +227,8 @@ class SwitchoverPauseIT {
     }
 
     private void assertNoSwitchover() {
-        CompletableFuture<Void> hook = CompletableFuture.runAsync(this::runHook);
+        CompletableFuture<Void> hook =
+                CompletableFuture.runAsync(this::runHook, Thread.ofPlatform().daemon()::start);
         assertThatThrownBy(() -> cluster.switchOver(step)).hasMessageContaining("did not catch up");
         hook.join();
         assertThat(cluster.pods.log(step.primary().pod())).contains("the replicas did not catch up");

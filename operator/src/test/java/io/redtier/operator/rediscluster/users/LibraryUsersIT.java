@@ -103,14 +103,16 @@ class LibraryUsersIT {
             for (RLock lock : List.of(redisson.getLock("shop:lock"), redisson.getFairLock("shop:fair"))) {
                 assertThat(lock.tryLock()).isTrue();
                 CountDownLatch waits = new CountDownLatch(1);
-                CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> {
-                    waits.countDown();
-                    try {
-                        return lock.tryLock(20, 10, TimeUnit.SECONDS);
-                    } catch (InterruptedException e) {
-                        throw new IllegalStateException(e);
-                    }
-                });
+                CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(
+                        () -> {
+                            waits.countDown();
+                            try {
+                                return lock.tryLock(20, 10, TimeUnit.SECONDS);
+                            } catch (InterruptedException e) {
+                                throw new IllegalStateException(e);
+                            }
+                        },
+                        Thread.ofPlatform().daemon()::start);
                 waits.await();
                 lock.unlock();
                 assertThat(other.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();

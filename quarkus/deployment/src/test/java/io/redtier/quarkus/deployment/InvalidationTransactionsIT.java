@@ -61,7 +61,8 @@ class InvalidationTransactionsIT {
 
         @CacheInvalidate(cacheName = "prices")
         CompletableFuture<String> changeLater(int id) {
-            return CompletableFuture.supplyAsync(() -> read(id, "old"));
+            return CompletableFuture.supplyAsync(
+                    () -> read(id, "old"), Thread.ofPlatform().daemon()::start);
         }
 
         @InvalidateTags("price")

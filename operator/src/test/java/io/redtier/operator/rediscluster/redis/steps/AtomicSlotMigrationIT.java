@@ -61,15 +61,17 @@ class AtomicSlotMigrationIT {
         form(1, passwords);
         AtomicBoolean enough = new AtomicBoolean();
         AtomicInteger acknowledged = new AtomicInteger();
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-            try (RedisClusterClient client = shards.client()) {
-                while (!enough.get()) {
-                    int next = acknowledged.get();
-                    client.set("written-" + next, "value-" + next);
-                    acknowledged.incrementAndGet();
-                }
-            }
-        });
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                () -> {
+                    try (RedisClusterClient client = shards.client()) {
+                        while (!enough.get()) {
+                            int next = acknowledged.get();
+                            client.set("written-" + next, "value-" + next);
+                            acknowledged.incrementAndGet();
+                        }
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
 
         shards.pods.start("shop-6");
         shards.pods.start("shop-7");

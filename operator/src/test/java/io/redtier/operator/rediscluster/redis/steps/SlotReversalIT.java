@@ -110,7 +110,8 @@ class SlotReversalIT {
         AtomicInteger writes = new AtomicInteger();
         String[] expected = new String[2000];
         Arrays.fill(expected, "first");
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> write(expected, writes, stop));
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                () -> write(expected, writes, stop), Thread.ofPlatform().daemon()::start);
         try {
             eventually().until(writes::get, seen -> seen > 0);
             assertThat(moveUntilRefused()).hasMessageContaining("nodeTimeout");
@@ -200,7 +201,9 @@ class SlotReversalIT {
                 .findFirst()
                 .orElseThrow();
 
-        var hook = CompletableFuture.supplyAsync(() -> shards.pods.run(source.pod(), "hand-over.sh"));
+        var hook = CompletableFuture.supplyAsync(
+                () -> shards.pods.run(source.pod(), "hand-over.sh"),
+                Thread.ofPlatform().daemon()::start);
         try (Jedis successor = shards.open(replica.pod())) {
             successor.getConnection().setSoTimeout(30_000);
             eventually().pollInterval(Duration.ofMillis(2)).until(() -> {

@@ -268,8 +268,9 @@ class SwitchoverIT {
     @Test
     @Slow
     void aPrimaryEndsSoonWhenAllPodsGo() {
-        CompletableFuture<Integer> handOver =
-                CompletableFuture.supplyAsync(() -> pods.run("shop-0", "hand-over-sentinel.sh"));
+        CompletableFuture<Integer> handOver = CompletableFuture.supplyAsync(
+                () -> pods.run("shop-0", "hand-over-sentinel.sh"),
+                Thread.ofPlatform().daemon()::start);
         eventually("a sentinel is asked")
                 .until(() -> pods.log("shop-0"), seen -> seen.contains("to promote a replica"));
         Stream.concat(SENTINELS.stream(), DATA.stream().skip(1)).forEach(pods::kill);
@@ -312,25 +313,27 @@ class SwitchoverIT {
     /** Counts on the old primary until that refuses it or closes the connection. */
     private CompletableFuture<Long> write() {
         CompletableFuture<Long> begun = new CompletableFuture<>();
-        CompletableFuture<Long> last = CompletableFuture.supplyAsync(() -> {
-            long count = 0;
-            try (Jedis jedis = new Jedis(pods.ip("shop-0"), 6379, 120_000)) {
-                jedis.auth(LocalPods.PASSWORD);
-                while (true) {
-                    try {
-                        count = jedis.incr("count");
-                        begun.complete(count);
-                    } catch (JedisDataException e) {
-                        if (!e.getMessage().startsWith("NOREPLICAS")) {
-                            throw e;
+        CompletableFuture<Long> last = CompletableFuture.supplyAsync(
+                () -> {
+                    long count = 0;
+                    try (Jedis jedis = new Jedis(pods.ip("shop-0"), 6379, 120_000)) {
+                        jedis.auth(LocalPods.PASSWORD);
+                        while (true) {
+                            try {
+                                count = jedis.incr("count");
+                                begun.complete(count);
+                            } catch (JedisDataException e) {
+                                if (!e.getMessage().startsWith("NOREPLICAS")) {
+                                    throw e;
+                                }
+                            }
                         }
+                    } catch (JedisException e) {
+                        begun.completeExceptionally(e);
+                        return count;
                     }
-                }
-            } catch (JedisException e) {
-                begun.completeExceptionally(e);
-                return count;
-            }
-        });
+                },
+                Thread.ofPlatform().daemon()::start);
         begun.join();
         return last;
     }
