@@ -82,6 +82,10 @@ const succeeded = request => request.ok;
 const succeededInTime = request => request.ok && request.end - request.due <= 1000;
 const percent = (requests, condition) => Math.floor(1000 * requests.filter(condition).length / requests.length) / 10;
 const outside = shop.requests.filter(request => request.due < switchover[0] || request.due > switchover[1]);
+// An invalidation that the switchover has made fail is repeated within commandTimeout and 200 ms.
+const REPEAT_MILLIS = 700;
+const outdated = outside.filter(request => request.outdated).map(request => request.due - switchover[1]);
+const beforeRepeat = outdated.filter(delay => delay > 0 && delay <= REPEAT_MILLIS);
 const successes = shop.requests.filter(succeeded).map(request => Math.floor(second(request.end)));
 const [stored] = await query(`SELECT (SELECT units::int FROM stock WHERE product_id = $1) AS left,
   (SELECT count(*)::int FROM payment WHERE order_id LIKE $2) AS payments`, product, `sale-${product}-%`);
@@ -99,5 +103,6 @@ console.log(JSON.stringify({
   flood: countStatuses(flooded),
   units: {stock, sold: shop.sold, left: stored.left},
   payments: {confirmed: shop.paid, twice: shop.paidTwice, stored: stored.payments},
-  prices: {changes: shop.priceChanges, outdated: outside.filter(request => request.outdated).length, remaining: await shop.countOldPrices()},
+  prices: {changes: shop.priceChanges, outdated: outdated.length - beforeRepeat.length, remaining: await shop.countOldPrices()},
+  oldPriceMillis: Math.ceil(Math.max(0, ...beforeRepeat)),
 }));
