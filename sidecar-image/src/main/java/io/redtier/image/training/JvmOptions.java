@@ -23,10 +23,6 @@ final class JvmOptions {
     /** Returns the options that the training run and the image must share. */
     static List<String> shared() {
         return List.of(
-                // Netty needs both, and the JVM would print warnings about them.
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-XX:+UseCompactObjectHeaders",
                 // The C library would keep freed network buffers, which count toward the memory limit.
                 "-XX:TrimNativeHeapInterval=1000",
                 // Less inlining more than halves the JIT compiler's work under the first load, and saves memory.
