@@ -9,7 +9,6 @@ import io.redtier.kubectl.advice.AdviceText;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
-import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.request.RequestSlot;
 import io.redtier.kubectl.status.StatusReader;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,8 +35,9 @@ final class AdviseCommand extends ClusterCommand {
 
     @Parameters(
             paramLabel = "POLICY",
+            converter = PolicyArgument.AnyKind.class,
             description = "Name of a CachePolicy or RateLimitPolicy. If both exist, use cpol/NAME or rlim/NAME.")
-    private String argument;
+    private PolicyArgument argument;
 
     @Option(
             names = "--for",
@@ -112,36 +111,16 @@ final class AdviseCommand extends ClusterCommand {
     }
 
     private Found find(Kubectl kubectl) {
-        int slash = argument.indexOf('/');
-        String name = argument.substring(slash + 1);
-        List<Found> all = kinds(slash < 0 ? "" : argument.substring(0, slash))
-                .flatMap(kind -> kubectl.list(kind.resource()).stream().map(object -> new Found(kind, object)))
-                .toList();
-        List<Found> named = all.stream().filter(one -> one.name().equals(name)).toList();
-        if (named.isEmpty()) {
-            throw Names.unknown(
-                    "policy '" + name + "' in namespace " + kubectl.namespace(),
-                    name,
-                    all.stream().map(Found::name).toList());
-        }
+        String name = argument.name();
+        List<JsonNode> named = argument.find(kubectl);
         if (named.size() > 1) {
             throw new PluginFailure(
                     ExitCode.USAGE,
                     "a CachePolicy and a RateLimitPolicy are named " + name + "; use cpol/" + name + " or rlim/"
                             + name);
         }
-        return named.get(0);
-    }
-
-    private static Stream<Kind> kinds(String prefix) {
-        return switch (prefix) {
-            case "" -> Stream.of(Kind.CachePolicy, Kind.RateLimitPolicy);
-            case "cpol", "cachepolicy" -> Stream.of(Kind.CachePolicy);
-            case "rlim", "ratelimitpolicy" -> Stream.of(Kind.RateLimitPolicy);
-            default ->
-                throw new PluginFailure(
-                        ExitCode.USAGE, "'" + prefix + "' is not a kind of policy; use cpol/NAME or rlim/NAME");
-        };
+        JsonNode policy = named.getFirst();
+        return new Found(Kind.valueOf(policy.path("kind").asText()), policy);
     }
 
     /** Returns whether the policy has the recording that the user means. A running recording is never replaced. */

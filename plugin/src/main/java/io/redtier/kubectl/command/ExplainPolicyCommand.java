@@ -4,9 +4,7 @@ import io.redtier.crds.policy.GatewayStatus;
 import io.redtier.kubectl.explain.ClusterText;
 import io.redtier.kubectl.explain.PolicySummary;
 import io.redtier.kubectl.kube.ExitCode;
-import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
-import io.redtier.kubectl.kube.Names;
 import io.redtier.kubectl.text.SafeText;
 import io.redtier.kubectl.text.Style;
 import io.redtier.kubectl.text.Tree;
@@ -24,26 +22,19 @@ import picocli.CommandLine.Parameters;
                 + " activity in the last minute. Exits with 3 if the policy is not in effect.")
 final class ExplainPolicyCommand extends ClusterCommand {
 
-    @Parameters(paramLabel = "POLICY", description = "Name of a CachePolicy or RateLimitPolicy.")
-    private String name;
+    @Parameters(
+            paramLabel = "POLICY",
+            converter = PolicyArgument.AnyKind.class,
+            description = "Name of a CachePolicy or RateLimitPolicy. cpol/NAME or rlim/NAME selects one kind.")
+    private PolicyArgument argument;
 
     @Mixin
     private OutputFormat output;
 
     @Override
     int run(Kubectl kubectl, Terminal terminal) {
-        List<PolicySummary> all = Stream.of(Kind.CachePolicy, Kind.RateLimitPolicy)
-                .flatMap(kind -> kubectl.list(kind.resource()).stream())
-                .map(PolicySummary::of)
-                .toList();
         List<PolicySummary> found =
-                all.stream().filter(policy -> policy.name().equals(name)).toList();
-        if (found.isEmpty()) {
-            throw Names.unknown(
-                    "policy '" + name + "' in namespace " + kubectl.namespace(),
-                    name,
-                    all.stream().map(PolicySummary::name).toList());
-        }
+                argument.find(kubectl).stream().map(PolicySummary::of).toList();
         output.print(terminal, found, policy -> tree(policy, terminal.style()));
         OperatorCheck operator = new OperatorCheck(kubectl, terminal);
         return operator.warn(

@@ -69,7 +69,10 @@ final class GatewayCommand extends ClusterCommand {
         deny
     }
 
-    @Parameters(paramLabel = "POLICY", description = "Name of a RateLimitPolicy that targets routes.")
+    @Parameters(
+            paramLabel = "POLICY",
+            converter = PolicyArgument.RateLimitName.class,
+            description = "Name of a RateLimitPolicy that targets routes.")
     private String name;
 
     @Option(

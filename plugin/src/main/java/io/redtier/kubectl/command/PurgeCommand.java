@@ -36,7 +36,11 @@ final class PurgeCommand extends ClusterCommand {
     private static final List<String> NOT_IN_EFFECT =
             List.of(CachesNotEmptied.UNKNOWN_CACHE.name(), CachesNotEmptied.TAGS_NOT_ENABLED.name());
 
-    @Parameters(index = "0", paramLabel = "CACHEPOLICY", description = "Name of the CachePolicy.")
+    @Parameters(
+            index = "0",
+            paramLabel = "CACHEPOLICY",
+            converter = PolicyArgument.CacheName.class,
+            description = "Name of the CachePolicy.")
     private String name;
 
     @Parameters(

@@ -31,7 +31,7 @@ final class QueueStatusCommand extends ClusterCommand {
     @Parameters(
             index = "0",
             paramLabel = "CACHEPOLICY",
-            converter = QueueTarget.PolicyName.class,
+            converter = PolicyArgument.CacheName.class,
             description = "Name of the CachePolicy.")
     private String name;
 

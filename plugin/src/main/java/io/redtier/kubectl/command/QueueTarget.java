@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Names one queue of a CachePolicy, and asks the operator to act on its dead letters. The user needs no access to Redis. */
 final class QueueTarget {
@@ -28,24 +26,12 @@ final class QueueTarget {
     @Parameters(
             index = "0",
             paramLabel = "CACHEPOLICY",
-            converter = PolicyName.class,
+            converter = PolicyArgument.CacheName.class,
             description = "Name of the CachePolicy.")
     String policy;
 
     @Parameters(index = "1", paramLabel = "QUEUE", description = "Name of the queue.")
     String queue;
-
-    /** Accepts a name with its kind, as kubectl prints it. */
-    static final class PolicyName implements ITypeConverter<String> {
-        @Override
-        public String convert(String value) {
-            String name = value.replaceFirst("(?i)^(cpol|cachepolicy|cachepolicies)(\\.redtier\\.io)?/", "");
-            if (name.contains("/")) {
-                throw new TypeConversionException("'" + value + "' is not a CachePolicy; use NAME or cpol/NAME");
-            }
-            return name;
-        }
-    }
 
     /** Returns the policy, which has the queue. */
     JsonNode get(Kubectl kubectl) {

@@ -29,7 +29,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "quota", description = "Shows or resets how much of a rate limit or quota one subject has used.")
 final class QuotaCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "RATELIMITPOLICY", description = "Name of the RateLimitPolicy.")
+    @Parameters(
+            index = "0",
+            paramLabel = "RATELIMITPOLICY",
+            converter = PolicyArgument.RateLimitName.class,
+            description = "Name of the RateLimitPolicy.")
     private String name;
 
     @Parameters(index = "1", paramLabel = "LIMIT", description = "Name of the limit.")
