@@ -27,6 +27,6 @@ class RehearsalTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("shop-0").doesNotContain("outdated");
+        assertThat(output).contains("shop-0", "CachePolicy shop/catalog").doesNotContain("outdated");
     }
 }

@@ -6,25 +6,27 @@ import io.redtier.kubectl.kube.Kind;
 import io.redtier.kubectl.kube.Kubectl;
 import io.redtier.kubectl.kube.PluginFailure;
 import io.redtier.kubectl.status.ClusterSummary;
-import io.redtier.kubectl.status.DegradedClients;
+import io.redtier.kubectl.status.StatusEntries;
+import io.redtier.kubectl.status.StatusEntry;
 import io.redtier.kubectl.status.StatusTree;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Shows RedisClusters. */
+/** Shows RedisClusters and policies. */
 @Command(
         name = "status",
-        description = "Shows RedisClusters: Redis nodes, replication lag, slots, the"
-                + " operator's next steps, and what blocks them. Exits with 3 if a"
-                + " RedisCluster does not accept writes, needs your action, or has an outdated status.")
+        description = "Shows RedisClusters and policies: Redis nodes, replication lag, slots, the operator's next"
+                + " steps, and what blocks them. Exits with 3 if a RedisCluster does not accept writes or needs your"
+                + " action, if a policy is rejected, or if the status is outdated.")
 final class StatusCommand extends NamespacesCommand {
 
     @Parameters(
             arity = "0..1",
             paramLabel = "REDISCLUSTER",
-            description = "Name of the RedisCluster. Default: all RedisClusters in the namespace.")
+            description = "Show only this RedisCluster and the policies that use it. Default: all in the namespace.")
     private String name;
 
     @Mixin
@@ -46,23 +48,27 @@ final class StatusCommand extends NamespacesCommand {
                             : "there is no RedisCluster in namespace " + kubectl.namespace()
                                     + "; add -A to search all namespaces");
         }
-        List<JsonNode> policies = clusters.isEmpty() ? List.of() : policies(kubectl);
-        output.print(
-                terminal,
-                clusters.stream()
-                        .map(cluster -> DegradedClients.addTo(cluster, policies))
-                        .toList(),
-                cluster -> StatusTree.of(cluster, terminal.style()));
-        return clusters.stream().allMatch(ClusterSummary::isWell) ? ExitCode.OK : ExitCode.NOT_WELL;
+        List<JsonNode> policies = policies(kubectl, terminal);
+        List<StatusEntry> entries = name == null
+                ? StatusEntries.of(clusters, policies)
+                : List.of(StatusEntries.withPolicies(clusters.getFirst(), policies));
+        output.print(terminal, entries, entry -> StatusTree.of(entry, terminal.style()));
+        int exitCode = entries.stream().allMatch(StatusEntry::isWell) ? ExitCode.OK : ExitCode.NOT_WELL;
+        // The summary of a RedisCluster already says whether the status is outdated.
+        return clusters.isEmpty() && !policies.isEmpty() ? operator.warn(operator.outdated(), exitCode) : exitCode;
     }
 
-    /** Returns no policies if the user may read only RedisClusters. */
-    private static List<JsonNode> policies(Kubectl kubectl) {
-        try {
-            return kubectl.list(Kind.CachePolicy.resource() + "," + Kind.RateLimitPolicy.resource());
-        } catch (PluginFailure e) {
-            return List.of();
+    /** Returns the policies that the user may list, and prints a note for each other kind. */
+    private static List<JsonNode> policies(Kubectl kubectl, Terminal terminal) {
+        List<JsonNode> policies = new ArrayList<>();
+        for (Kind kind : List.of(Kind.CachePolicy, Kind.RateLimitPolicy)) {
+            kubectl.listIfAllowed(kind.resource())
+                    .ifPresentOrElse(
+                            policies::addAll,
+                            () -> terminal.say(
+                                    "note: no " + kind + " is checked, because you may not list " + kind.resource()));
         }
+        return policies;
     }
 
     private List<ClusterSummary> read(Kubectl kubectl, OperatorCheck operator) {

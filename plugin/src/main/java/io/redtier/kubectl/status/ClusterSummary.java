@@ -2,6 +2,8 @@ package io.redtier.kubectl.status;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.conditions.Reason.Actor;
 import io.redtier.crds.conditions.RedisClusterConditions.Ready;
@@ -26,9 +28,11 @@ import java.util.stream.Stream;
  * @param plan what the operator does next
  * @param waiting what it waits for
  * @param lastRecovery the last approval that restored writes under {@code spec.autoRecovery}
+ * @param policies the policies that use the RedisCluster
  * @param outdated why the other values may no longer be true; null while an operator keeps them current
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonPropertyOrder("kind")
 public record ClusterSummary(
         String namespace,
         String name,
@@ -41,7 +45,9 @@ public record ClusterSummary(
         List<Planned> plan,
         List<Waiting> waiting,
         RecoveryStatus lastRecovery,
-        String outdated) {
+        List<PolicyState> policies,
+        String outdated)
+        implements StatusEntry {
 
     /**
      * A primary and its replicas.
@@ -83,26 +89,59 @@ public record ClusterSummary(
                         .toList(),
                 status.getConditions() == null ? List.of(unseen()) : Waiting.of(status),
                 status.getLastRecovery(),
+                List.of(),
                 null);
     }
 
     /** Returns the last reported values, without the claim that the RedisCluster is ready. */
     public ClusterSummary asOutdated(String why) {
         return new ClusterSummary(
-                namespace, name, mode, null, false, version, shards, source, plan, waiting, lastRecovery, why);
+                namespace,
+                name,
+                mode,
+                null,
+                false,
+                version,
+                shards,
+                source,
+                plan,
+                waiting,
+                lastRecovery,
+                policies,
+                why);
     }
 
-    ClusterSummary withWarnings(List<Waiting> warnings) {
+    ClusterSummary with(List<Waiting> warnings, List<PolicyState> users) {
         List<Waiting> all = Stream.concat(waiting.stream(), warnings.stream()).toList();
         return new ClusterSummary(
-                namespace, name, mode, phase, ready, version, shards, source, plan, all, lastRecovery, outdated);
+                namespace, name, mode, phase, ready, version, shards, source, plan, all, lastRecovery, users, outdated);
     }
 
-    /** Returns whether clients can write, or the copy of a source is on course, and no action is needed. */
+    /** Returns the kind, which distinguishes a RedisCluster from a policy in the output. */
+    @JsonProperty
+    public String kind() {
+        return "RedisCluster";
+    }
+
+    /** Returns whether a policy, or one of its entries, references this RedisCluster. */
+    boolean isUsedBy(JsonNode policy) {
+        String ownNamespace = policy.at("/metadata/namespace").asText();
+        return policy.path("spec").findValues("clusterRef").stream()
+                .anyMatch(ref -> ref.path("kind").asText(kind()).equals(kind())
+                        && ref.path("namespace").asText(ownNamespace).equals(namespace)
+                        && ref.path("name").asText().equals(name));
+    }
+
+    /**
+     * Returns whether clients can write or the copy of a source is on course, no action is needed, and no policy is
+     * rejected.
+     */
     @JsonIgnore
+    @Override
     public boolean isWell() {
         return outdated == null
                 && (ready || isOnCourse())
+                && policies.stream().allMatch(PolicyState::isWell)
                 && waiting.stream()
                         .noneMatch(one -> one.on().equals(Waiting.PERSON)
                                 || !one.approvals().isEmpty());

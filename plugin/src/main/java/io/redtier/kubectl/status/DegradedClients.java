@@ -12,34 +12,26 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Adds a warning to a RedisCluster for each policy whose instances cannot use one of its Redis nodes, whose sidecar
+ * Gives a RedisCluster a warning for each policy whose instances cannot use one of its Redis nodes, whose sidecar
  * is bypassed, or whose workers name an undeclared queue. Pure.
  */
-public final class DegradedClients {
+final class DegradedClients {
 
     private DegradedClients() {}
 
     /** @param policies of both kinds, as the API server has them */
-    public static ClusterSummary addTo(ClusterSummary cluster, List<JsonNode> policies) {
+    static List<Waiting> warnings(ClusterSummary cluster, List<JsonNode> policies) {
         // A policy can use several RedisClusters, and only the message names the affected one.
         Pattern mention = Pattern.compile(
                 Pattern.quote(" of RedisCluster " + cluster.namespace() + "/" + cluster.name()) + "(;|\\. )");
-        return cluster.withWarnings(policies.stream()
+        return policies.stream()
                 .flatMap(policy -> Stream.of(
                         warning(policy, InstancesDegraded.TYPE)
                                 .filter(one -> mention.matcher(one.message()).find()),
-                        warning(policy, NotIntercepted.TYPE).filter(any -> refersTo(policy, cluster)),
-                        warning(policy, QueuesNotDeclared.TYPE).filter(any -> refersTo(policy, cluster))))
+                        warning(policy, NotIntercepted.TYPE).filter(any -> cluster.isUsedBy(policy)),
+                        warning(policy, QueuesNotDeclared.TYPE).filter(any -> cluster.isUsedBy(policy))))
                 .flatMap(Optional::stream)
-                .toList());
-    }
-
-    private static boolean refersTo(JsonNode policy, ClusterSummary cluster) {
-        String namespace = policy.at("/metadata/namespace").asText();
-        return policy.path("spec").findValues("clusterRef").stream()
-                .anyMatch(ref -> ref.path("kind").asText("RedisCluster").equals("RedisCluster")
-                        && ref.path("namespace").asText(namespace).equals(cluster.namespace())
-                        && ref.path("name").asText().equals(cluster.name()));
+                .toList();
     }
 
     private static Optional<Waiting> warning(JsonNode policy, ConditionType type) {

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Draws a RedisCluster. Pure. */
+/** Draws a RedisCluster or a policy. Pure. */
 public final class StatusTree {
 
     private static final long MIB = 1 << 20;
@@ -28,8 +28,29 @@ public final class StatusTree {
         this.style = style;
     }
 
-    public static Tree of(ClusterSummary cluster, Style style) {
-        return new StatusTree(cluster, style).tree();
+    public static Tree of(StatusEntry entry, Style style) {
+        return switch (entry) {
+            case ClusterSummary cluster -> new StatusTree(cluster, style).tree();
+            case PolicyState policy -> policyTree(policy, style);
+        };
+    }
+
+    private static Tree policyTree(PolicyState policy, Style style) {
+        String phase = SafeText.of(policy.phase() + (policy.reason() == null ? "" : " (" + policy.reason() + ")"));
+        String colored =
+                switch (policy.phase()) {
+                    case Enforced -> style.good(phase);
+                    case Pending, Accepted -> style.doubtful(phase);
+                    case Rejected -> style.bad(phase);
+                };
+        return new Tree(
+                SafeText.of(policy.kind() + " " + policy.namespace() + "/" + policy.name()) + "  " + colored
+                        + (policy.message() == null ? "" : ": " + SafeText.of(policy.message())),
+                policy.warnings().isEmpty()
+                        ? List.of()
+                        : List.of(Tree.leaf(style.doubtful(String.join(", ", policy.warnings()))
+                                + SafeText.of("; see: kubectl redtier explain policy " + policy.name() + " -n "
+                                        + policy.namespace()))));
     }
 
     private Tree tree() {
@@ -49,6 +70,7 @@ public final class StatusTree {
                             .toList()));
         }
         cluster.waiting().forEach(waiting -> branches.add(tree(waiting)));
+        cluster.policies().forEach(policy -> branches.add(policyTree(policy, style)));
         if (cluster.outdated() != null) {
             return new Tree(
                     style.strong(SafeText.of(cluster.namespace() + "/" + cluster.name())) + "  " + cluster.mode() + "  "

@@ -3,22 +3,14 @@ package io.redtier.kubectl.command;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.kubectl.command.Program.Result;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
@@ -78,40 +70,14 @@ class OutdatedStatusMockTest extends CommandFixture {
     @Test
     void aUserWhoMayNotReadTheLeaseGetsANoteAndNoAlarm() throws IOException {
         report(SHOP + "  operatorLease: kube-system/redtier-operator\n", RedisCluster.class);
-        HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        proxy.createContext("/", OutdatedStatusMockTest::denyLeases);
-        proxy.start();
-        try {
-            Path kubeconfig = Files.writeString(folder.resolve("restricted"), """
-                    current-context: a
-                    contexts: [{name: a, context: {cluster: a}}]
-                    clusters: [{name: a, cluster: {server: "http://127.0.0.1:%s"}}]
-                    """.formatted(
-                            proxy.getAddress().getPort()));
-
-            Result result = new Program(kubeconfig).run("status");
+        try (DenyingProxy proxy = new DenyingProxy(client(), "/leases")) {
+            Result result = new Program(proxy.kubeconfig(folder)).run("status");
 
             assertThat(result.err())
                     .startsWith("note: the status may be outdated")
                     .contains("permission denied");
             assertThat(result.out()).startsWith("default/shop  Sentinel  Ready");
             assertThat(result.exitCode()).isZero();
-        } finally {
-            proxy.stop(0);
-        }
-    }
-
-    /** The embedded API server does not enforce RBAC. */
-    private static void denyLeases(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath();
-        boolean denied = path.contains("/leases");
-        String body = denied ? """
-                {"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "Forbidden", "code": 403, "message": "no access"}
-                """ : client().raw(path);
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(denied ? 403 : body == null ? 404 : 200, 0);
-        try (OutputStream out = exchange.getResponseBody()) {
-            out.write(Objects.toString(body, "").getBytes(StandardCharsets.UTF_8));
         }
     }
 
