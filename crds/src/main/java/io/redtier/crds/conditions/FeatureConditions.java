@@ -235,7 +235,7 @@ public interface FeatureConditions {
     interface MemoryAtRisk {
         ConditionType TYPE = badIfTrue(
                 "MemoryAtRisk",
-                "Present while a container has too little [memory headroom](memory-usage.md#memory-limit).");
+                "Present while a container has too little [memory headroom](memory-usage.md#memory-limit), or too low a memory request.");
         Reason MAX_MEMORY_LOWERED = TYPE.warning(
                 "MaxMemoryLowered",
                 "The memory limit from the namespace is too low for `maxMemory`, so Redis runs with a lower value.");
@@ -243,6 +243,9 @@ public interface FeatureConditions {
                 "OOMKilled", "A Redis, sentinel or exporter container was OOM-killed in the last 24 hours.");
         Reason LOW_HEADROOM =
                 TYPE.warning("LowHeadroom", "`maxmemory` leaves too little of the memory limit for forks and buffers.");
+        Reason REQUEST_TOO_LOW = TYPE.problem(
+                "RequestTooLow",
+                "`maxMemory` was raised above the [default memory request](resources.md#after-raising-maxmemory) of running Redis pods.");
     }
 
     interface VolumeAtRisk {

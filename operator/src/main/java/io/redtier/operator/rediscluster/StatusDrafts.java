@@ -33,6 +33,7 @@ import io.redtier.operator.rediscluster.observation.BacklogCondition;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.resources.NetworkIsolation;
+import io.redtier.operator.rediscluster.sizing.LaggingRequest;
 import io.redtier.operator.rediscluster.sizing.MemoryCondition;
 import io.redtier.operator.rediscluster.sizing.VolumeCondition;
 import io.redtier.operator.rediscluster.status.PendingTls;
@@ -43,6 +44,7 @@ import io.redtier.operator.rediscluster.users.UserReconciliation;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +94,7 @@ final class StatusDrafts {
         RedisCluster cluster = pass.cluster;
         Context<RedisCluster> context = pass.context;
         List<StatefulSet> sets = ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class));
+        Collection<Pod> pods = PodOwnership.pods(sets, context.getSecondaryResources(Pod.class));
         return Stream.of(
                         BacklogCondition.of(cluster, observed),
                         ClusterSpec.hasPassword(cluster)
@@ -99,10 +102,8 @@ final class StatusDrafts {
                                 : Optional.<StatusCondition>empty(),
                         ExternalAccessCondition.report(cluster, observed.access(), context),
                         IsolationFencing.condition(cluster),
-                        MemoryCondition.of(
-                                cluster,
-                                PodOwnership.pods(sets, context.getSecondaryResources(Pod.class)),
-                                clock.instant()),
+                        MemoryCondition.of(cluster, pods, clock.instant())
+                                .or(() -> LaggingRequest.of(cluster, sets, pods)),
                         MeshMembership.condition(cluster),
                         Optional.of(NetworkIsolation.report(cluster, config, context)),
                         NodeSpread.condition(cluster, observed.pods()),

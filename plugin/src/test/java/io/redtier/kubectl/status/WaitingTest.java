@@ -16,6 +16,7 @@ class WaitingTest {
     @CsvSource(textBlock = """
             MemoryAtRisk,         True,  OOMKilled,          ''
             MemoryAtRisk,         True,  LowHeadroom,        ''
+            MemoryAtRisk,         True,  RequestTooLow,      ''
             EndOfSupport,         True,  NoSecurityFixes,    ''
             SlowScript,           True,  ScriptFinished,     ''
             BudgetExceeded,       True,  OfANewerOperator,   ''

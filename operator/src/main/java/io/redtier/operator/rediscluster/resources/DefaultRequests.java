@@ -44,9 +44,6 @@ public final class DefaultRequests {
     private static final String LEAST_CPU = "100m";
     private static final String MEMORY_WITHOUT_MAXIMUM = "64Mi";
 
-    /** Redis takes more than its data: for replicas, clients and fragments. */
-    private static final BigDecimal WITH_OVERHEAD = new BigDecimal("1.25");
-
     private static final long MEBIBYTE = 1 << 20;
 
     private DefaultRequests() {}
@@ -204,12 +201,7 @@ public final class DefaultRequests {
     }
 
     private static String withOverhead(Quantity maxMemory) {
-        return Quantity.getAmountInBytes(maxMemory)
-                        .multiply(WITH_OVERHEAD)
-                        .divideToIntegralValue(BigDecimal.valueOf(MEBIBYTE))
-                        .max(BigDecimal.ONE)
-                        .toBigInteger()
-                + "Mi";
+        return MemoryAdvice.requestFor(Quantity.getAmountInBytes(maxMemory).longValue()) / MEBIBYTE + "Mi";
     }
 
     private static Stream<String> resources(LimitRangeItem item) {

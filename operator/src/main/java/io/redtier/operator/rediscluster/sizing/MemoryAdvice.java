@@ -39,4 +39,10 @@ public record MemoryAdvice(int recommended, int highest) {
         long bytes = Math.max((maxMemory * 100 + recommended - 1) / recommended, maxMemory + MIN_HEADROOM);
         return (bytes + MEBIBYTE - 1) / MEBIBYTE * MEBIBYTE;
     }
+
+    /** Returns the default request for {@code maxMemory}, in bytes and rounded down to whole mebibytes. */
+    public static long requestFor(long maxMemory) {
+        // The additional quarter is for replication buffers, clients and fragmentation.
+        return Math.max(1, (maxMemory + maxMemory / 4) / MEBIBYTE) * MEBIBYTE;
+    }
 }

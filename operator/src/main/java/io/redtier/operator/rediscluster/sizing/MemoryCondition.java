@@ -105,7 +105,7 @@ public final class MemoryCondition {
         };
     }
 
-    private static String size(long bytes) {
+    static String size(long bytes) {
         return Amounts.format(Amounts.MEMORY, BigDecimal.valueOf(bytes));
     }
 }
