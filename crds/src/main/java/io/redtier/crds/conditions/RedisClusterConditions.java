@@ -137,7 +137,7 @@ public interface RedisClusterConditions {
                 "MemoryFull", "A Redis node rejects writes because it reached `maxmemory` and cannot evict keys.");
         Reason TOO_FEW_REPLICAS = TYPE.warning(
                         "TooFewReplicas",
-                        "A primary rejects writes because it has fewer connected replicas than `min-replicas-to-write`.")
+                        "A primary rejects writes because it has fewer connected replicas than `min-replicas-to-write`. A [migration](migrate.md#5-promote) causes this on purpose on its source.")
                 .waitsFor(PODS);
         Reason MAX_CLIENTS_REACHED = TYPE.warning(
                 "MaxClientsReached", "A Redis node rejects new connections because it reached `maxclients`.");

@@ -40,6 +40,14 @@ final class ReplicaRequirement {
                             + ". Restore the network or"
                             + " the sentinels; writes resume when the primary is confirmed"));
         }
+        if (settings.isMigrationFence()) {
+            return Optional.of(new NodeIssue(
+                    Degraded.TOO_FEW_REPLICAS,
+                    "rejects writes (NOREPLICAS) because a migration has fenced it to promote a copy. Point the clients"
+                            + " to the promoted RedisCluster. Do not lower " + DIRECTIVE
+                            + ", because later writes do not reach the copy; to undo the migration, see"
+                            + " docs/migrate.md#the-way-back"));
+        }
         return good >= required
                 ? Optional.empty()
                 : Optional.of(new NodeIssue(

@@ -164,6 +164,11 @@ class BusyNodeIT {
                     .contains("isolated")
                     .doesNotContain("lower the directive");
 
+            person.configSet("min-replicas-to-write", "1334209000");
+            assertThat(look(observer).issue().orElseThrow().message())
+                    .contains("a migration", "docs/migrate.md#the-way-back")
+                    .doesNotContain("lower the directive", "Restore the replicas");
+
             person.configSet("min-replicas-max-lag", "0");
             assertThat(person.set("key", "value")).isEqualTo("OK");
             assertThat(look(observer).issue()).isEmpty();
