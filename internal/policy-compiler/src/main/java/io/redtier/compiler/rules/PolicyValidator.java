@@ -210,7 +210,11 @@ final class PolicyValidator {
                 Accepted.CONFLICTED,
                 "spec.keyPrefix: \"" + policy.options().keyPrefix() + "\" overlaps "
                         + (named ? other : "a prefix of another namespace") + " on " + cluster.described()
-                        + "; neither prefix may start with the other, so use one such as \""
+                        + (named
+                                ? "; if this policy replaces that one, keep the prefix and delete that policy, because"
+                                        + " another prefix leaves the stored values and jobs behind. Otherwise, "
+                                : "; ")
+                        + "neither prefix may start with the other, so use one such as \""
                         + policy.id().namespace() + "-" + policy.id().name() + ":\"");
     }
 
