@@ -94,10 +94,12 @@ public final class DocumentCompiler {
             return Acceptance.rejected(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + notFound.get());
         }
         return older.firstIn(RouteDecisions.part(policy, inputs))
-                .map(claim -> Acceptance.rejected(
-                        Accepted.CONFLICTED,
-                        claim.field() + ": the older " + claim.owner() + " already uses this name for "
-                                + PublishedNames.text(inputs.workload()) + "; rename one of the two"))
+                .map(
+                        claim -> Acceptance.rejected(
+                                Accepted.CONFLICTED,
+                                claim.field() + ": the older " + claim.owner() + " already uses this name for "
+                                        + PublishedNames.text(inputs.workload())
+                                        + "; rename one of the two entries, or delete the older policy if this one replaces it"))
                 .orElse(admission);
     }
 
