@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,11 +26,16 @@ public final class WithheldResponses {
     private static final int SHARE = 10;
 
     private static final Pattern HEADER = Pattern.compile("[a-z0-9!#$%&'*+.^_`|~-]{1,64}");
+    private static final Pattern NAMED_HEADERS = Pattern.compile("responses to requests with (.+?) are not cached");
 
     /** A response cache, with the sum of what its instances report. */
     private record Cache(String name, HttpCaching http, long requests, Map<String, Long> withheldBy) {
+        Stream<String> identityHeaders() {
+            return Stream.concat(Stream.of("Cookie"), http.identityHeaders().stream());
+        }
+
         boolean isIdentity(String header) {
-            return header.equals("cookie") || http.identityHeaders().stream().anyMatch(header::equalsIgnoreCase);
+            return identityHeaders().anyMatch(header::equalsIgnoreCase);
         }
 
         /** A report can be older than the policy, which may have declared a header since. */
@@ -67,7 +73,8 @@ public final class WithheldResponses {
                 .or(() -> identities(
                         caches,
                         previous.filter(ResponsesNotCached.NOT_MARKED_BY_APP::matches)
-                                .isPresent()));
+                                .map(WithheldResponses::namedHeaders)
+                                .orElse(List.of())));
     }
 
     private static Optional<StatusCondition> unknownHeaders(List<Cache> caches) {
@@ -85,21 +92,30 @@ public final class WithheldResponses {
                                 + " from the app"));
     }
 
-    /** Stays until the policy sets a {@code cacheMode}, so that the condition does not come and go with the requests. */
-    private static Optional<StatusCondition> identities(List<Cache> caches, boolean known) {
+    /** Returns the headers in the message of {@link #identities}. */
+    private static List<String> namedHeaders(Condition condition) {
+        Matcher message = NAMED_HEADERS.matcher(condition.getMessage());
+        return message.lookingAt() ? List.of(message.group(1).split(",? ", -1)) : List.of();
+    }
+
+    /**
+     * Names the identity headers that requests have had. Each stays until the policy sets a {@code cacheMode}, so that
+     * the condition does not change with the requests.
+     */
+    private static Optional<StatusCondition> identities(List<Cache> caches, List<String> alreadyNamed) {
         List<Cache> undecided = caches.stream()
                 .filter(cache -> cache.http().cacheMode() == null)
                 .toList();
-        boolean reported = undecided.stream()
-                .anyMatch(cache -> cache.withheldBy().keySet().stream().anyMatch(cache::isIdentity));
-        if (undecided.isEmpty() || !(known || reported)) {
+        String headers = undecided.stream()
+                .flatMap(cache -> cache.identityHeaders()
+                        .filter(header -> alreadyNamed.contains(header)
+                                || cache.withheldBy().keySet().stream().anyMatch(header::equalsIgnoreCase)))
+                .distinct()
+                .sorted()
+                .collect(Listing.names());
+        if (headers.isEmpty()) {
             return Optional.empty();
         }
-        String headers = Stream.concat(
-                        Stream.of("Cookie"),
-                        undecided.stream().flatMap(cache -> cache.http().identityHeaders().stream()))
-                .distinct()
-                .collect(Listing.names());
         String fields = undecided.stream()
                 .map(cache -> "spec.caches." + cache.name() + ".http.cacheMode")
                 .collect(Listing.names());

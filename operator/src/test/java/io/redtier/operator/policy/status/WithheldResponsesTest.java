@@ -139,4 +139,19 @@ class WithheldResponsesTest {
         assertThat(condition(status(declared, 100, Map.of("x-edge", 90L, "x-app", 10L), warned)))
                 .isEmpty();
     }
+
+    @Test
+    void namesOnlyTheIdentityHeadersThatRequestsHaveHad() {
+        Policy policy = policy("{paths: [\"/**\"], identityHeaders: [X-User-Id, X-Tenant]}");
+
+        PolicyStatus header = status(policy, 100, Map.of("x-user-id", 3L), null);
+        assertThat(condition(header).orElseThrow().getMessage()).contains("requests with X-User-Id are");
+
+        PolicyStatus cookie = status(policy, 100, Map.of("cookie", 3L), header);
+        assertThat(condition(cookie).orElseThrow().getMessage()).contains("requests with Cookie, X-User-Id are");
+        assertThat(condition(status(policy, 100, Map.of(), cookie))).isEqualTo(condition(cookie));
+        assertThat(condition(status(policy(UNDECIDED), 100, Map.of(), header)))
+                .as("after the header is removed from the policy")
+                .isEmpty();
+    }
 }
