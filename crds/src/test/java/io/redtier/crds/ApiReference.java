@@ -28,12 +28,28 @@ final class ApiReference {
     /** Both policies have the same status schema. These lists say for which kind the operator sets each field. */
     private static final Map<String, List<String>> POLICY_STATUS = Map.of(
             "CachePolicy",
-            List.of("caches", "emptied", "queueRequest", "queues", "recoveryPurges", "undeclaredCaches", "writeBehind"),
+            List.of(
+                    "caches",
+                    "emptied",
+                    "hitRatePercent",
+                    "queueRequest",
+                    "queues",
+                    "recoveryPurges",
+                    "undeclaredCaches",
+                    "writeBehind"),
             "RateLimitPolicy",
             List.of("ancestors", "gateway", "limits", "subjectUsage"));
 
     private static final List<String> SHARED_POLICY_STATUS = List.of(
-            "conditions", "details", "documents", "instances", "observedGeneration", "recording", "revision", "usage");
+            "conditions",
+            "details",
+            "documents",
+            "instances",
+            "observedGeneration",
+            "recording",
+            "revision",
+            "targets",
+            "usage");
 
     private ApiReference() {}
 

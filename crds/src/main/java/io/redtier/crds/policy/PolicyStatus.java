@@ -27,6 +27,9 @@ public class PolicyStatus {
                     + "selects several workloads, this is the revision for the first workload by name.")
     private String revision;
 
+    @JsonPropertyDescription("The names of the targets, separated by commas, as kubectl get shows them.")
+    private String targets;
+
     @JsonPropertyDescription("The published policy document of each workload that this policy selects.")
     private List<PublishedDocument> documents;
 
@@ -44,6 +47,9 @@ public class PolicyStatus {
 
     @JsonPropertyDescription("Recent metrics of each used cache of a CachePolicy.")
     private List<CacheStatus> caches;
+
+    @JsonPropertyDescription("Recent hit rate of all caches of a CachePolicy, weighted by their reads.")
+    private Integer hitRatePercent;
 
     @JsonPropertyDescription(
             "Caches that the workloads of this CachePolicy use and that no policy declares, by the names to add to "

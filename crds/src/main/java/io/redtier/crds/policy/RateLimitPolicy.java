@@ -23,7 +23,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Suspended", jsonPath = ".status.conditions[?(@.type==\"Suspended\")].status")
 @AdditionalPrinterColumn(name = "Instances", jsonPath = ".status.instances.summary")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
-@AdditionalPrinterColumn(name = "Target", jsonPath = ".spec.targetRefs[*].name")
+@AdditionalPrinterColumn(name = "Targets", jsonPath = ".status.targets")
 @AdditionalPrinterColumn(name = "Revision", jsonPath = ".status.revision")
 @AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.conditions[?(@.type==\"Accepted\")].reason", priority = 1)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)

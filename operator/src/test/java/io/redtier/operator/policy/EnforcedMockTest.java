@@ -64,6 +64,7 @@ class EnforcedMockTest {
         }
         world.condition(NAMESPACE, "catalog", "Enforced", "Enforced");
         assertThat(status().getInstances().getSummary()).isEqualTo("2/2");
+        assertThat(status().getHitRatePercent()).isEqualTo(90);
         assertThat(status().getCaches()).singleElement().satisfies(cache -> {
             assertThat(cache.getName()).isEqualTo("products");
             assertThat(cache.getHitRatePercent()).isEqualTo(90);

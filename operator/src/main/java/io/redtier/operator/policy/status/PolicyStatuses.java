@@ -72,6 +72,7 @@ public final class PolicyStatuses {
             status.setInstances(PrefixOnlyStatus.appliesTo(policy, since.keySet()) ? null : instances(since));
             RecentActivity.show(policy, List.copyOf(decisions.keySet()), before, status, now);
         }
+        PrinterColumns.addTo(status, policy);
         Optional<GatewayReport> gateway = GatewayReport.of(policy, since.keySet(), service);
         StatusCondition enforced = enforced(policy, decisions, since, notReady);
         List<StatusCondition> conditions = new ArrayList<>(List.of(
