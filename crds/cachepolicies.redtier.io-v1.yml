@@ -28,14 +28,14 @@ spec:
     - jsonPath: .status.instances.summary
       name: Instances
       type: string
-    - jsonPath: .status.caches[*].hitRatePercent
+    - jsonPath: .status.hitRatePercent
       name: Hit%
       type: integer
     - jsonPath: .spec.clusterRef.name
       name: Cluster
       type: string
-    - jsonPath: .spec.targetRefs[*].name
-      name: Target
+    - jsonPath: .status.targets
+      name: Targets
       type: string
     - jsonPath: .status.revision
       name: Revision
@@ -1235,6 +1235,8 @@ spec:
                   unknownHostChecks:
                     type: integer
                 type: object
+              hitRatePercent:
+                type: integer
               instances:
                 properties:
                   loaded:
@@ -1495,6 +1497,8 @@ spec:
                   used:
                     type: integer
                 type: object
+              targets:
+                type: string
               undeclaredCaches:
                 items:
                   type: string
@@ -1613,14 +1617,14 @@ spec:
     - jsonPath: .status.instances.summary
       name: Instances
       type: string
-    - jsonPath: .status.caches[*].hitRatePercent
+    - jsonPath: .status.hitRatePercent
       name: Hit%
       type: integer
     - jsonPath: .spec.clusterRef.name
       name: Cluster
       type: string
-    - jsonPath: .spec.targetRefs[*].name
-      name: Target
+    - jsonPath: .status.targets
+      name: Targets
       type: string
     - jsonPath: .status.revision
       name: Revision
@@ -3236,6 +3240,10 @@ spec:
                       limited. Absent until a pod of the service has reported.
                     type: integer
                 type: object
+              hitRatePercent:
+                description: Recent hit rate of all caches of a CachePolicy, weighted
+                  by their reads.
+                type: integer
               instances:
                 description: How many instances have loaded the published revision.
                 properties:
@@ -3662,6 +3670,10 @@ spec:
                       it holds. After a reset, the usage before the reset.
                     type: integer
                 type: object
+              targets:
+                description: The names of the targets, separated by commas, as kubectl
+                  get shows them.
+                type: string
               undeclaredCaches:
                 description: Caches that the workloads of this CachePolicy use and
                   that no policy declares, by the names to add to spec.caches. At

@@ -33,8 +33,8 @@ spec:
     - jsonPath: .spec.clusterRef.name
       name: Cluster
       type: string
-    - jsonPath: .spec.targetRefs[*].name
-      name: Target
+    - jsonPath: .status.targets
+      name: Targets
       type: string
     - jsonPath: .status.revision
       name: Revision
@@ -1088,6 +1088,8 @@ spec:
                   unknownHostChecks:
                     type: integer
                 type: object
+              hitRatePercent:
+                type: integer
               instances:
                 properties:
                   loaded:
@@ -1348,6 +1350,8 @@ spec:
                   used:
                     type: integer
                 type: object
+              targets:
+                type: string
               undeclaredCaches:
                 items:
                   type: string
@@ -1469,8 +1473,8 @@ spec:
     - jsonPath: .spec.clusterRef.name
       name: Cluster
       type: string
-    - jsonPath: .spec.targetRefs[*].name
-      name: Target
+    - jsonPath: .status.targets
+      name: Targets
       type: string
     - jsonPath: .status.revision
       name: Revision
@@ -2892,6 +2896,10 @@ spec:
                       limited. Absent until a pod of the service has reported.
                     type: integer
                 type: object
+              hitRatePercent:
+                description: Recent hit rate of all caches of a CachePolicy, weighted
+                  by their reads.
+                type: integer
               instances:
                 description: How many instances have loaded the published revision.
                 properties:
@@ -3318,6 +3326,10 @@ spec:
                       it holds. After a reset, the usage before the reset.
                     type: integer
                 type: object
+              targets:
+                description: The names of the targets, separated by commas, as kubectl
+                  get shows them.
+                type: string
               undeclaredCaches:
                 description: Caches that the workloads of this CachePolicy use and
                   that no policy declares, by the names to add to spec.caches. At
