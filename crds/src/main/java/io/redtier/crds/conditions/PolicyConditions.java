@@ -25,8 +25,11 @@ public interface PolicyConditions {
                         "The RedisCluster or ExternalRedis does not allow policies from this namespace, or not with this key prefix.")
                 .stalls();
         Reason UNSAFE_EVICTION = TYPE.problem(
-                        "UnsafeEviction",
-                        "The Redis could lose keys that this policy must keep, for example by eviction.")
+                        "UnsafeEviction", "The Redis could evict keys that this policy must keep.")
+                .stalls();
+        Reason PERSISTENCE_REQUIRED = TYPE.problem(
+                        "PersistenceRequired",
+                        "The policy has a queue or a write-behind cache, but its Redis has no append-only file, or does not report one.")
                 .stalls();
         Reason CONFLICTED = TYPE.problem("Conflicted", "Another policy uses the same key prefix or entry name.")
                 .stalls();

@@ -30,8 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 class OfflineSchemaIT {
 
     private static final String NAMESPACE = "offline-schema";
-    private static final Set<String> OF_THE_OPERATOR =
-            Set.of("Invalid", "Conflicted", "NotAllowed", "UnsafeEviction", "TargetNotFound", "Refused");
+    private static final Set<String> OF_THE_OPERATOR = Set.of(
+            "Invalid",
+            "Conflicted",
+            "NotAllowed",
+            "UnsafeEviction",
+            "PersistenceRequired",
+            "TargetNotFound",
+            "Refused");
     private static final List<String> SPELLINGS = List.of(
             "caches: {a: {ttl: 1h}, a: {ttl: 1}}",
             "caches: {a: {ttl: 1}, a: {ttl: 1h}}",

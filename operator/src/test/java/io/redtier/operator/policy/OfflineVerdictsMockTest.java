@@ -70,6 +70,7 @@ class OfflineVerdictsMockTest {
                         "Conflicted",
                         "NotAllowed",
                         "UnsafeEviction",
+                        "PersistenceRequired",
                         "TargetNotFound",
                         "ClusterNotFound");
     }
@@ -212,13 +213,16 @@ class OfflineVerdictsMockTest {
                     parts.get(0).replaceFirst("^the policy is valid(; warning: )?", ""),
                     findings,
                     "AcceptedWithWarning");
-        } else if (accepted.getReason().equals("Invalid")) {
-            assertConsistsOf(accepted.getMessage(), errors, "Invalid");
         } else {
-            // The operator reports only the first workload that rejects the policy.
-            assertThat(errors)
-                    .map(error -> error.reason() + ": " + error.message())
-                    .contains(accepted.getReason() + ": " + accepted.getMessage());
+            assertThat(errors).map(Finding::reason).contains(accepted.getReason());
+            List<String> reported = parts(accepted.getMessage()).toList();
+            List<String> found =
+                    errors.stream().flatMap(error -> parts(error.message())).toList();
+            if (reported.getLast().matches("and [0-9]+ more")) {
+                assertThat(found).containsAll(reported.subList(0, reported.size() - 1));
+            } else {
+                assertThat(found).hasSameElementsAs(reported);
+            }
         }
         assertThat(findings.stream()
                         .filter(finding -> finding.severity() == Finding.Severity.warning)

@@ -46,7 +46,7 @@ final class TargetOptions {
         @Override
         public Duration convert(String value) {
             try {
-                Duration time = value.equals("1d") ? Duration.ofDays(1) : Durations.parse(value);
+                Duration time = Durations.parse(value);
                 if (!time.isZero() && time.compareTo(Duration.ofHours(24)) <= 0) {
                     return time;
                 }

@@ -209,7 +209,8 @@ final class DocumentDecoder {
     }
 
     private LimitEntry limit(DocumentNode node) {
-        LimitEntry.Algorithm algorithm = node.constant("algorithm", LimitEntry.Algorithm.class, null);
+        LimitEntry.Algorithm algorithm =
+                node.constant("algorithm", LimitEntry.Algorithm.class, LimitEntry.Algorithm.SlidingWindowCounter);
         QuotaCalendar calendar = CountingDecoder.calendar(node, algorithm);
         Duration lease = CountingDecoder.lease(node, algorithm);
         DocumentNode rateNode = node.object("rate");

@@ -32,6 +32,7 @@ class CountingFieldsTest {
             'algorithm': 'LeakyBucket', 'rate': {'limit': 5, 'window': '1m', 'queueSize': 1}, 'reservation': {} | reservation: does not apply
             FIXED, 'reservation': {}, 'responseCost': {'header': 'X'} | reservation: cannot be combined
             FIXED, 'reservation': {'percent': 26} | reservation.percent
+            'rate': {'limit': 5}, 'calendar': {'period': 'Day'} | applies only to algorithm CalendarWindow
             FIXED, 'lease': '10s' | applies only to algorithm Concurrency
             FIXED, 'responseCost': {'header': 'Content-Length'} | use a dedicated header
             FIXED, 'plans': {'from': 'Claim', 'name': 'plan', 'rates': [{'name': 'a', 'limit': 1}]} | jwt: is missing
@@ -46,6 +47,14 @@ class CountingFieldsTest {
         assertThatThrownBy(() -> Documents.limits("{'l': {" + fields.replace("FIXED", FIXED) + "}}"))
                 .isInstanceOf(InvalidDocumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void theDefaultAlgorithmIsSlidingWindowCounter() {
+        assertThat(Documents.limits("{'l': {'rate': {'limit': 10, 'window': '1m'}}}")
+                        .get("l")
+                        .algorithm())
+                .isEqualTo(LimitEntry.Algorithm.SlidingWindowCounter);
     }
 
     @Test

@@ -104,7 +104,7 @@ class PolicyDocumentsTest {
         /caches/products/keyPrefix | "a{b:" | caches.products.keyPrefix: "a{b:" contains whitespace or one of { } * ? [ ] \\; remove these characters
         /caches/products/strategy | "Magic" | caches.products.strategy: "Magic" is not supported; use one of [CacheAside, WriteThrough, RefreshAhead, WriteBehind]
         /caches/products/strategy | "WriteThrough" | caches.products.invalidation: "Delete" conflicts with strategy WriteThrough, which caches every written value; remove it, or set strategy to CacheAside
-        /caches/products/ttl | "-5s" | caches.products.ttl: "-5s" is not a valid duration; use up to four numbers with the units h, m, s, ms, such as "500ms", "10s" or "1h30m"
+        /caches/products/ttl | "-5s" | caches.products.ttl: "-5s" is not a valid duration; use up to four numbers with the units d, h, m, s, ms, such as "500ms", "1h30m" or "7d" (days come first, up to 3999d)
         /caches/products/ttl | "0s" | caches.products.ttl: "0s" is too short; use "1ms" or more
         /caches/products/ttl | "99999h99999h" | caches.products.ttl: "99999h99999h" is too long; use at most "99999h"
         /caches/products/ttl | null | caches.products.ttl: is missing; set a duration such as "1h"
@@ -143,7 +143,6 @@ class PolicyDocumentsTest {
         /limits/per-user/rate/limit | 9000000000 | limits.per-user.rate.limit: 9000000000 is too large for window 1m; use at most 75059993
         /limits/per-user/rate/queueSize | 5 | limits.per-user.rate.queueSize: 5 applies only to algorithm LeakyBucket; remove it or change the algorithm
         /limits/per-user/cost | 101 | limits.per-user.cost: 101 exceeds the capacity of the limit; use at most 100 or increase rate.burst
-        /limits/per-user/algorithm | null | limits.per-user.algorithm: is missing; set one of [FixedWindow, SlidingWindowLog, SlidingWindowCounter, TokenBucket, LeakyBucket, CalendarWindow, Concurrency]
         /limits/per-user/key | [] | limits.per-user.key: is empty; list at least one entry, such as [{"from": "ClientIp"}]
         /limits/per-user/key | [{"from": "Header"}] | limits.per-user.key[0].name: is missing; set a string such as "X-User-Id"
         /limits/per-user/when/paths | ["api"] | limits.per-user.when.paths[0]: "api" is not a valid path; a path must start with '/'

@@ -21,6 +21,8 @@ class UnitsTest {
         "90s, PT90S, 1m30s",
         "1h30m, PT90M, 1h30m",
         "1h2m3s4ms, PT1H2M3.004S, 1h2m3s4ms",
+        "1d, PT24H, 24h",
+        "7d12h30m, PT180H30M, 180h30m",
         "0s, PT0S, 0s",
         "30m30m, PT1H, 1h"
     })
@@ -42,7 +44,7 @@ class UnitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "1", "1d", "1.5h", "-1s", "100000s", "1s1s1s1s1s", "1 s", "s", "1H"})
+    @ValueSource(strings = {"", "1", "4000d", "1h1d", "1.5h", "-1s", "100000s", "1s1s1s1s1s", "1 s", "s", "1H"})
     void whatIsNoDuration(String text) {
         assertThatThrownBy(() -> Durations.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

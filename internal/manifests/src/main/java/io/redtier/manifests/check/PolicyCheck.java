@@ -163,9 +163,7 @@ final class PolicyCheck {
                 .errors()
                 .forEach(error -> findings.add(manifest.finding(
                         Severity.error, policy.validation().condition().reason(), error)));
-        if (policy.validation().errors().isEmpty()) {
-            policy.targets().workloads().forEach(workload -> report(source, workload));
-        }
+        policy.targets().workloads().forEach(workload -> report(source, workload));
         Stream.concat(SpecConditions.ofValues(policy).stream(), SpecConditions.exposedCredentials(policy).stream())
                 .forEach(condition -> findings.add(manifest.findingAt(
                         condition
@@ -192,11 +190,10 @@ final class PolicyCheck {
         } else if (others.asksForSidecar(workload)) {
             acceptance = acceptance.warning(ProxyWarnings.inSidecar(policy, workload));
         }
-        if (!acceptance.isAccepted()) {
-            String message = acceptance.message();
-            findings.add(source.manifest()
-                    .finding(Severity.error, acceptance.reason().with(message).reason(), message));
-        }
+        acceptance
+                .problems()
+                .forEach(problem -> findings.add(source.manifest()
+                        .finding(Severity.error, problem.reason().name(), problem.message())));
         Optional<String> evictedQuotas = QuotaRisks.eviction(policy, facts);
         for (String warning : acceptance.warnings()) {
             if (evictedQuotas.equals(Optional.of(warning))) {

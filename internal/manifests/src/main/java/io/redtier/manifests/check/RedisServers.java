@@ -26,7 +26,7 @@ import java.util.Set;
 final class RedisServers {
 
     private static final Server SUITABLE =
-            new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of(), false, false);
+            new Server(Integer.MAX_VALUE, "noeviction", true, true, false, List.of(), false, false, null);
 
     private final Map<ClusterId, ClusterFacts> declared = new HashMap<>();
     private final OtherObjects others;
@@ -95,7 +95,8 @@ final class RedisServers {
                         known.sharded(),
                         List.of(),
                         false,
-                        false);
+                        false,
+                        null);
     }
 
     private NamespaceAccess access(ClusterFacts cluster, List<String> namespaces) {

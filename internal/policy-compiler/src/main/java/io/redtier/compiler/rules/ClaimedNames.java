@@ -2,8 +2,8 @@ package io.redtier.compiler.rules;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,12 +27,13 @@ final class ClaimedNames {
         fields(part).forEach(field -> byField.putIfAbsent(field, new Claim(age, field, owner)));
     }
 
-    /** Of the names in {@code part} that are taken, the one of the oldest owner. */
-    Optional<Claim> firstIn(PolicyPart part) {
+    /** Returns the names in {@code part} that are taken, those of the oldest owner first. */
+    List<Claim> takenIn(PolicyPart part) {
         return fields(part)
                 .map(byField::get)
                 .filter(claim -> claim != null)
-                .min(Comparator.comparingInt(Claim::age).thenComparing(Claim::field));
+                .sorted(Comparator.comparingInt(Claim::age).thenComparing(Claim::field))
+                .toList();
     }
 
     private static Stream<String> fields(PolicyPart part) {

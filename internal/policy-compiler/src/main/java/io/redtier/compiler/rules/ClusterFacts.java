@@ -17,6 +17,7 @@ import io.redtier.crds.rediscluster.MemorySpec;
 import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.NodeRole;
 import io.redtier.crds.rediscluster.PersistenceMode;
+import io.redtier.crds.rediscluster.PersistenceSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisClusterSpec;
 import io.redtier.crds.rediscluster.RedisClusterStatus;
@@ -85,6 +86,7 @@ public record ClusterFacts(
      * @param missingCommands the optional commands that it does not have
      * @param evictCachedValues whether the operator evicts cached values; null if a RedisCluster leaves that unset
      * @param autoRecovery whether the operator may give up data to restore writes
+     * @param settings null for an ExternalRedis
      */
     public record Server(
             int replicas,
@@ -94,7 +96,24 @@ public record ClusterFacts(
             boolean sharded,
             List<String> missingCommands,
             Boolean evictCachedValues,
-            boolean autoRecovery) {}
+            boolean autoRecovery,
+            Settings settings) {}
+
+    /**
+     * What the spec of a RedisCluster asks for, which decides the remedy if the server is unsuitable.
+     *
+     * @param hasEvictionPolicy whether {@code memory.policy} is set, so that it does not follow the persistence
+     */
+    public record Settings(PersistenceMode persistence, boolean hasEvictionPolicy) {
+
+        private static Settings of(RedisClusterSpec spec) {
+            return new Settings(
+                    Optional.ofNullable(spec.getPersistence())
+                            .map(PersistenceSpec::getMode)
+                            .orElse(PersistenceMode.None),
+                    spec.getMemory() != null && spec.getMemory().getPolicy() != null);
+        }
+    }
 
     /**
      * The ExternalRedis that a RedisCluster copies.
@@ -122,7 +141,8 @@ public record ClusterFacts(
                         false,
                         List.of(),
                         spec.getMemory() == null ? null : spec.getMemory().getEvictCachedValues(),
-                        AutoRecoverySpec.isEnabledIn(spec)),
+                        AutoRecoverySpec.isEnabledIn(spec),
+                        Settings.of(spec)),
                 overBudget(cluster),
                 source(cluster));
     }
@@ -190,7 +210,8 @@ public record ClusterFacts(
                         properties.sharded(),
                         properties.missingCommands(),
                         false,
-                        false),
+                        false,
+                        null),
                 Set.of(),
                 null);
     }

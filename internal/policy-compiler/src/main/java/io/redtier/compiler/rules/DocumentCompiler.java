@@ -1,5 +1,6 @@
 package io.redtier.compiler.rules;
 
+import io.redtier.compiler.rules.Acceptance.Problem;
 import io.redtier.compiler.rules.Resolution.Decision;
 import io.redtier.compiler.rules.Resolution.InForce;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
@@ -86,21 +87,18 @@ public final class DocumentCompiler {
     private static Acceptance decide(
             Policy policy, ClaimedNames older, WorkloadInputs inputs, Collection<KeyClaim> held) {
         Acceptance admission = PolicyValidator.validate(policy, inputs, held);
-        if (!admission.isAccepted()) {
+        if (!policy.validation().errors().isEmpty()) {
             return admission;
         }
-        Optional<String> notFound = inputs.notFound(policy);
-        if (notFound.isPresent()) {
-            return Acceptance.rejected(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + notFound.get());
-        }
-        return older.firstIn(RouteDecisions.part(policy, inputs))
-                .map(
-                        claim -> Acceptance.rejected(
-                                Accepted.CONFLICTED,
-                                claim.field() + ": the older " + claim.owner() + " already uses this name for "
-                                        + PublishedNames.text(inputs.workload())
-                                        + "; rename one of the two entries, or delete the older policy if this one replaces it"))
-                .orElse(admission);
+        List<Problem> problems = new ArrayList<>();
+        inputs.notFound(policy)
+                .ifPresent(why -> problems.add(new Problem(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + why)));
+        older.takenIn(RouteDecisions.part(policy, inputs))
+                .forEach(claim -> problems.add(new Problem(
+                        Accepted.CONFLICTED,
+                        claim.field() + ": the older " + claim.owner() + " already uses this name for "
+                                + PublishedNames.text(inputs.workload()) + "; rename one of the two entries, or delete the older policy if this one replaces it")));
+        return admission.with(problems);
     }
 
     /**

@@ -11,12 +11,14 @@ import java.util.Map;
 /** Recommends the memory settings with which caches can share a Redis with locks, limits and jobs. Pure. */
 final class EvictionAdvice {
 
+    static final String NO_EVICTION = "policy: noeviction and evictCachedValues: true in its spec.memory";
+
     private EvictionAdvice() {}
 
     /** Returns how to stop a Redis from evicting keys that must be kept. */
     static String remedy(ClusterId cluster, String entry) {
         return cluster.kind() == ClusterKind.RedisCluster
-                ? "set policy: noeviction and evictCachedValues: true, or change the clusterRef"
+                ? "set " + NO_EVICTION + ", or change the clusterRef"
                 : "set the policy to noeviction, or point the clusterRef of " + entry + " to a Redis with noeviction";
     }
 

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -122,14 +123,13 @@ public final class PolicyReader {
         Targets targets = Targets.read(id, spec.path("targetRefs"), errors);
         Attachment attachment = RouteTargets.read(kind, spec, errors);
         String keyPrefix = kind == PolicyKind.CACHE ? spec.path("keyPrefix").asText("") : null;
-        if (keyPrefix != null) {
-            KeyPrefixes.check(keyPrefix).ifPresent(problem -> errors.add("spec.keyPrefix: " + problem));
-        }
+        Optional<String> badPrefix = Optional.ofNullable(keyPrefix).flatMap(KeyPrefixes::check);
+        badPrefix.ifPresent(problem -> errors.add("spec.keyPrefix: " + problem));
         List<ClusterUse> uses = uses(id, spec);
-        PolicyPart part = PolicyPart.EMPTY;
-        if (errors.isEmpty()) {
-            part = part(id, spec, keyPrefix, errors);
-        }
+        // The decoder would repeat a bad prefix or an unresolved Secret for each entry.
+        PolicyPart part = problems.isEmpty()
+                ? part(id, spec, badPrefix.isPresent() ? "valid:" : keyPrefix, errors)
+                : PolicyPart.EMPTY;
         return new Policy(
                 id,
                 metadata(metadata),
@@ -176,7 +176,12 @@ public final class PolicyReader {
                 : new PurgeRequest(metadata.getAnnotations().getOrDefault(PurgeRequest.ANNOTATION, ""));
     }
 
-    private static List<ClusterUse> uses(PolicyId id, JsonNode spec) {
+    /**
+     * Returns each place in a spec that names a Redis. The spec may be incomplete.
+     *
+     * @throws IllegalArgumentException if a reference has an unknown kind
+     */
+    public static List<ClusterUse> uses(PolicyId id, JsonNode spec) {
         List<ClusterUse> uses = new ArrayList<>();
         Purpose ofPolicy = isPrefixOnly(id, spec) ? Purpose.PREFIX : Purpose.DEFAULT;
         uses.add(new ClusterUse("spec.clusterRef", cluster(id, spec, spec), ofPolicy));

@@ -1,23 +1,22 @@
 package io.redtier.compiler.rules;
 
+import io.redtier.compiler.rules.Acceptance.Problem;
 import io.redtier.compiler.rules.Policy.ClusterUse;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
 import io.redtier.crds.ClusterKind;
-import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.document.LimitEntry;
-import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.values.LimitArithmetic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Validates a policy, as far as that does not depend on its workload. Pure and thread-safe. */
@@ -26,56 +25,63 @@ final class PolicyValidator {
     /** From here on the memory of a sliding window log is worth a word. */
     private static final long LARGE_LOG = 10_000;
 
-    private static final String UNWRITTEN = "pending write-behind changes";
-
     private PolicyValidator() {}
 
-    /** The first thing that is in the policy's way, or accepted. */
+    /** Returns all problems of a policy. They reveal nothing about a Redis that does not allow the policy's namespace. */
     static Acceptance validate(Policy policy, WorkloadInputs inputs, Collection<KeyClaim> held) {
-        if (!policy.validation().errors().isEmpty()) {
-            return Acceptance.rejected(
-                    policy.validation().refusal(),
-                    Listing.clauses(policy.validation().errors()));
+        List<Problem> problems = new ArrayList<>();
+        policy.validation()
+                .errors()
+                .forEach(error -> problems.add(new Problem(policy.validation().refusal(), error)));
+        List<ClusterFacts> usable = policy.clusters().stream()
+                .map(inputs.clusters()::get)
+                .filter(cluster ->
+                        cluster != null && inputs.admits(cluster, policy.id().namespace()))
+                .toList();
+        if (problems.isEmpty()) {
+            problems.addAll(unusable(policy, usable));
+            usable.forEach(cluster -> problems.addAll(prefixNotAllowed(policy, cluster)));
         }
-        return first(policy, use -> missing(use, policy, inputs))
-                .or(() -> first(policy, use -> forbidden(use, policy, inputs)))
-                .or(() -> prefixNotAllowed(policy, inputs))
-                .or(() -> first(policy, use -> unsafe(use, inputs)))
-                .or(() -> ServerRequirements.rejection(policy, inputs))
-                .or(() -> tooFewReplicas(policy, inputs))
-                .or(() -> prefixHeld(policy, held))
-                .or(() -> prefixTaken(policy, KeyPrefixes.open(policy, held), inputs))
-                .orElseGet(() -> Acceptance.accepted(warnings(policy, inputs))
-                        .recommending(EvictionAdvice.recommendations(policy, inputs)));
-    }
-
-    private static Optional<Acceptance> first(Policy policy, Function<ClusterUse, Optional<Acceptance>> rule) {
-        return policy.uses().stream().map(rule).flatMap(Optional::stream).findFirst();
-    }
-
-    private static Optional<Acceptance> missing(ClusterUse use, Policy policy, WorkloadInputs inputs) {
-        if (inputs.clusters().containsKey(use.cluster())) {
-            return Optional.empty();
+        boolean mayClaimPrefix = problems.isEmpty();
+        for (ClusterFacts cluster : usable) {
+            problems.addAll(SafeKeeping.problems(policy.uses(), cluster));
+            problems.addAll(ServerRequirements.problems(policy, cluster, inputs));
+            problems.addAll(tooFewReplicas(policy, cluster));
         }
-        return Optional.of(
-                use.cluster().namespace().equals(policy.id().namespace())
-                        ? Acceptance.rejected(
-                                Accepted.CLUSTER_NOT_FOUND,
-                                use.field() + ": " + use.cluster().described()
-                                        + " does not exist; create it, or reference an existing one (kubectl" + " get "
-                                        + use.cluster().kind().name().toLowerCase(Locale.ROOT) + " -A)")
-                        : notAdmitted(use, policy));
+        if (mayClaimPrefix) {
+            prefixHeld(policy, held)
+                    .or(() -> prefixTaken(policy, KeyPrefixes.open(policy, held), inputs))
+                    .ifPresent(problems::add);
+        }
+        return problems.isEmpty()
+                ? Acceptance.accepted(warnings(policy, inputs))
+                        .recommending(EvictionAdvice.recommendations(policy, inputs))
+                : Acceptance.rejected(problems);
     }
 
-    private static Optional<Acceptance> forbidden(ClusterUse use, Policy policy, WorkloadInputs inputs) {
-        return inputs.admits(inputs.clusters().get(use.cluster()), policy.id().namespace())
-                ? Optional.empty()
-                : Optional.of(notAdmitted(use, policy));
+    /** Returns one problem for each Redis that is missing or does not allow the namespace, with the first field that names it. */
+    private static List<Problem> unusable(Policy policy, List<ClusterFacts> usable) {
+        Map<ClusterId, ClusterUse> first = new LinkedHashMap<>();
+        policy.uses().forEach(use -> first.putIfAbsent(use.cluster(), use));
+        usable.forEach(cluster -> first.remove(cluster.id()));
+        return first.values().stream()
+                .map(use -> use.cluster().namespace().equals(policy.id().namespace())
+                        ? missing(use)
+                        : notAdmitted(use, policy))
+                .toList();
+    }
+
+    private static Problem missing(ClusterUse use) {
+        return new Problem(
+                Accepted.CLUSTER_NOT_FOUND,
+                use.field() + ": " + use.cluster().described()
+                        + " does not exist; create it, or reference an existing one (kubectl get "
+                        + use.cluster().kind().name().toLowerCase(Locale.ROOT) + " -A)");
     }
 
     /** The same whether there is one or not: what another namespace has is not for everybody to know. */
-    private static Acceptance notAdmitted(ClusterUse use, Policy policy) {
-        return Acceptance.rejected(
+    private static Problem notAdmitted(ClusterUse use, Policy policy) {
+        return new Problem(
                 Accepted.NOT_ALLOWED,
                 use.field() + ": no " + use.cluster().described() + " allows policies from namespace "
                         + policy.id().namespace()
@@ -83,90 +89,39 @@ final class PolicyValidator {
                         + " reference one in this namespace");
     }
 
-    private static Optional<Acceptance> unsafe(ClusterUse use, WorkloadInputs inputs) {
-        ClusterFacts cluster = inputs.clusters().get(use.cluster());
-        return switch (use.purpose()) {
-            case LOCK -> evicts(use, cluster, "a held lock", "the lock");
-            case ONLY_COPY -> evicts(use, cluster, "the only copy of a value", "the cache");
-            case QUEUE ->
-                evicts(use, cluster, "jobs", "the queue").or(() -> forgets(use, cluster, "jobs", "the queue"));
-            case WRITE_BEHIND ->
-                evicts(use, cluster, UNWRITTEN, "the cache").or(() -> forgets(use, cluster, UNWRITTEN, "the cache"));
-            case DEFAULT, PREFIX, CACHE, LIMIT -> Optional.empty();
-        };
-    }
-
-    private static Optional<Acceptance> evicts(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        if (cluster.server().evictionPolicy() == null && !cluster.server().observed()) {
-            return Optional.of(Acceptance.rejected(
-                    Accepted.UNSAFE_EVICTION,
-                    use.field() + ": " + use.cluster().described()
-                            + " is unreachable, so it is unknown if it may evict " + what + "; see its conditions"));
-        }
-        return !cluster.evicts()
-                ? Optional.empty()
-                : Optional.of(Acceptance.rejected(
-                        Accepted.UNSAFE_EVICTION,
-                        use.field() + ": " + use.cluster().described() + " has memory policy "
-                                + cluster.server().evictionPolicy() + " and may evict " + what
-                                + "; " + EvictionAdvice.remedy(cluster.id(), entry)));
-    }
-
-    private static Optional<Acceptance> forgets(ClusterUse use, ClusterFacts cluster, String what, String entry) {
-        boolean loses = Boolean.FALSE.equals(cluster.server().durable());
-        if (loses && use.cluster().kind() == ClusterKind.ExternalRedis) {
-            return Optional.of(Acceptance.rejected(
-                    Accepted.UNSAFE_EVICTION,
-                    use.field() + ": " + use.cluster().described() + " has no append-only file and loses " + what
-                            + " when it restarts; set appendonly yes there, or set its spec.declared.durable to true"
-                            + " if it is durable in another way, or point the clusterRef of " + entry
-                            + " to a durable Redis"));
-        }
-        return !loses
-                ? Optional.empty()
-                : Optional.of(Acceptance.rejected(
-                        Accepted.UNSAFE_EVICTION,
-                        use.field() + ": " + use.cluster().described() + " loses " + what
-                                + " when its pods restart; set clusterRef to one with persistence.mode AppendOnly and"
-                                + " memory.policy noeviction; see docs/change-mode.md"));
-    }
-
-    private static Optional<Acceptance> tooFewReplicas(Policy policy, WorkloadInputs inputs) {
-        for (Map.Entry<String, LockEntry> entry : new TreeMap<>(policy.part().locks()).entrySet()) {
-            LockEntry lock = entry.getValue();
-            ClusterFacts cluster = inputs.clusters().get(ClusterId.parse(lock.cluster()));
-            if (lock.minReplicasAcked() > 0 && cluster.mode() == ClusterEntry.Mode.Cluster) {
-                return Optional.of(Acceptance.rejected(
-                        Accepted.INVALID,
-                        "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
-                                + " is not supported on " + cluster.id().described()
-                                + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel"
-                                + " mode"));
+    private static List<Problem> tooFewReplicas(Policy policy, ClusterFacts cluster) {
+        List<Problem> problems = new ArrayList<>();
+        new TreeMap<>(policy.part().locks()).forEach((name, lock) -> {
+            if (!lock.cluster().equals(cluster.id().text())) {
+                return;
             }
-            if (lock.minReplicasAcked() > cluster.server().replicas()) {
-                return Optional.of(Acceptance.rejected(
+            String subject = "spec.locks." + name + ".minReplicasAcked: " + lock.minReplicasAcked();
+            if (lock.minReplicasAcked() > 0 && cluster.mode() == ClusterEntry.Mode.Cluster) {
+                problems.add(new Problem(
                         Accepted.INVALID,
-                        "spec.locks." + entry.getKey() + ".minReplicasAcked: " + lock.minReplicasAcked()
-                                + " is more than the " + cluster.server().replicas() + " replicas of "
+                        subject + " is not supported on " + cluster.id().described()
+                                + ", which is in Cluster mode; set it to 0, or use a RedisCluster in Sentinel mode"));
+            } else if (lock.minReplicasAcked() > cluster.server().replicas()) {
+                problems.add(new Problem(
+                        Accepted.INVALID,
+                        subject + " is more than the " + cluster.server().replicas() + " replicas of "
                                 + cluster.id().described() + ", so the lock could never be acquired; set it to at most "
                                 + cluster.server().replicas()
                                 + (cluster.id().kind() == ClusterKind.RedisCluster
                                         ? ", or raise its spec.replicas"
                                         : ", or add replicas there")));
             }
-        }
-        return Optional.empty();
+        });
+        return problems;
     }
 
-    private static Optional<Acceptance> prefixNotAllowed(Policy policy, WorkloadInputs inputs) {
+    private static List<Problem> prefixNotAllowed(Policy policy, ClusterFacts cluster) {
         return policy.keyClaims().stream()
-                .map(claim -> inputs.clusters()
-                        .get(claim.cluster())
-                        .access()
-                        .prefixes()
-                        .rejection(claim, policy.id().namespace()))
-                .flatMap(Optional::stream)
-                .findFirst();
+                .filter(claim -> claim.cluster().equals(cluster.id()))
+                .flatMap(claim ->
+                        cluster.access().prefixes().rejection(claim, policy.id().namespace()).stream())
+                .flatMap(rejection -> rejection.problems().stream())
+                .toList();
     }
 
     /** Returns the rejection of a valid policy while a user of another namespace may still access its keys. */
@@ -181,7 +136,7 @@ final class PolicyValidator {
                                 + "; if this persists, check that it can reach all Redis nodes"));
     }
 
-    private static Optional<Acceptance> prefixHeld(Policy policy, Collection<KeyClaim> held) {
+    private static Optional<Problem> prefixHeld(Policy policy, Collection<KeyClaim> held) {
         return KeyPrefixes.holderAgainst(policy, held)
                 .map(holder -> conflicted(
                         policy,
@@ -191,7 +146,7 @@ final class PolicyValidator {
                                 + ", which is already using it"));
     }
 
-    private static Optional<Acceptance> prefixTaken(Policy policy, List<KeyClaim> open, WorkloadInputs inputs) {
+    private static Optional<Problem> prefixTaken(Policy policy, List<KeyClaim> open, WorkloadInputs inputs) {
         return KeyPrefixes.winnerOver(policy, open, inputs.neighbours(), other -> isAdmitted(other, open, inputs))
                 .map(winner -> conflicted(
                         policy,
@@ -205,8 +160,8 @@ final class PolicyValidator {
     }
 
     /** @param named whether the other one may be named: policies of other namespaces are their own affair */
-    private static Acceptance conflicted(Policy policy, ClusterId cluster, boolean named, String other) {
-        return Acceptance.rejected(
+    private static Problem conflicted(Policy policy, ClusterId cluster, boolean named, String other) {
+        return new Problem(
                 Accepted.CONFLICTED,
                 "spec.keyPrefix: \"" + policy.options().keyPrefix() + "\" overlaps "
                         + (named ? other : "a prefix of another namespace") + " on " + cluster.described()

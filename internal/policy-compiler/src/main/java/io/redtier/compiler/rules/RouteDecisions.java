@@ -42,13 +42,12 @@ final class RouteDecisions {
 
     /** Returns the acceptance to report. A policy stays in effect on its other routes while some are missing. */
     static Acceptance reported(Policy policy, Acceptance acceptance, WorkloadInputs inputs) {
-        if (!acceptance.isAccepted() || !RateLimitService.is(inputs.workload())) {
+        if (!policy.validation().errors().isEmpty() || !RateLimitService.is(inputs.workload())) {
             return acceptance;
         }
-        return missing(policy, inputs).stream()
-                .findFirst()
-                .map(why -> Acceptance.rejected(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + why))
-                .orElse(acceptance);
+        return acceptance.with(missing(policy, inputs).stream()
+                .map(why -> new Acceptance.Problem(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + why))
+                .toList());
     }
 
     private static List<String> missing(Policy policy, WorkloadInputs inputs) {

@@ -1,12 +1,14 @@
 package io.redtier.compiler.rules;
 
+import io.redtier.compiler.rules.Acceptance.Problem;
 import io.redtier.compiler.rules.Policy.ClusterUse;
-import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
+import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.PolicyConditions.Accepted;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LimitEntry;
 import io.redtier.runtime.document.LockEntry;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,26 +19,34 @@ final class ServerRequirements {
 
     private ServerRequirements() {}
 
-    /** Rejects a new entry that needs an unknown property, and a new or changed lock that needs a missing command. */
-    static Optional<Acceptance> rejection(Policy policy, WorkloadInputs inputs) {
+    /** Returns the new entries on this Redis that need an unknown property, and the new or changed locks that need a missing command. */
+    static List<Problem> problems(Policy policy, ClusterFacts cluster, WorkloadInputs inputs) {
+        PolicyPart published = inputs.publishedPart(policy.id());
+        Map<Problem, List<String>> fields = new LinkedHashMap<>();
         for (ClusterUse use : policy.uses()) {
-            List<String> unknown = unknown(use, inputs);
-            if (!unknown.isEmpty() && !isInEffect(use, inputs.publishedPart(policy.id()))) {
-                return Optional.of(Acceptance.rejected(Accepted.UNSAFE_EVICTION, unknown.get(0)));
+            if (use.cluster().equals(cluster.id()) && !SafeKeeping.isUnreachable(cluster)) {
+                unknown(use, cluster).stream()
+                        .filter(problem -> !isInEffect(use, published))
+                        .forEach(problem -> fields.computeIfAbsent(problem, any -> new ArrayList<>())
+                                .add(use.field()));
             }
         }
+        List<Problem> problems = new ArrayList<>();
+        fields.forEach((problem, names) ->
+                problems.add(new Problem(problem.reason(), Listing.names(names) + ": " + problem.message())));
         Map<String, LockEntry> changed = new TreeMap<>(policy.part().locks());
-        Map<String, LockEntry> published = inputs.publishedPart(policy.id()).locks();
-        changed.entrySet().removeIf(lock -> waitsAsBefore(lock.getValue(), published.get(lock.getKey())));
-        return withoutWait(changed, inputs).stream()
-                .findFirst()
-                .map(problem -> Acceptance.rejected(Accepted.INVALID, problem));
+        changed.entrySet()
+                .removeIf(lock -> !lock.getValue().cluster().equals(cluster.id().text())
+                        || waitsAsBefore(lock.getValue(), published.locks().get(lock.getKey())));
+        withoutWait(changed, inputs).forEach(message -> problems.add(new Problem(Accepted.INVALID, message)));
+        return problems;
     }
 
     /** Returns the warnings for an accepted policy. */
     static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>();
-        policy.uses().forEach(use -> warnings.addAll(unknown(use, inputs)));
+        policy.uses().forEach(use -> unknown(use, inputs.clusters().get(use.cluster()))
+                .forEach(problem -> warnings.add(use.field() + ": " + problem.message())));
         warnings.addAll(QuotaRisks.warnings(policy, inputs.clusters()));
         warnings.addAll(withoutWait(policy.part().locks(), inputs));
         new TreeMap<>(policy.part().caches()).forEach((name, cache) -> {
@@ -71,19 +81,23 @@ final class ServerRequirements {
         return problems;
     }
 
-    private static List<String> unknown(ClusterUse use, WorkloadInputs inputs) {
-        ClusterFacts cluster = inputs.clusters().get(use.cluster());
-        boolean needsDurability = use.purpose() == Purpose.QUEUE || use.purpose() == Purpose.WRITE_BEHIND;
-        String subject = use.field() + ": " + use.cluster().described();
-        List<String> unknown = new ArrayList<>();
-        if ((needsDurability || use.purpose() == Purpose.LOCK || use.purpose() == Purpose.ONLY_COPY)
-                && cluster.server().evictionPolicy() == null) {
-            unknown.add(subject + " does not report its eviction policy and may evict this entry's keys; if it never"
-                    + " evicts keys, set its spec.declared.evictionPolicy to noeviction, or else use another Redis");
+    /** Returns the unknown properties that an entry needs. The messages lack the entry's field. */
+    private static List<Problem> unknown(ClusterUse use, ClusterFacts cluster) {
+        String subject = cluster.id().described();
+        List<Problem> unknown = new ArrayList<>();
+        if (SafeKeeping.needsNoEviction(use) && cluster.server().evictionPolicy() == null) {
+            unknown.add(
+                    new Problem(
+                            Accepted.UNSAFE_EVICTION,
+                            subject
+                                    + " does not report its eviction policy and may evict this entry's keys; if it never"
+                                    + " evicts keys, set its spec.declared.evictionPolicy to noeviction, or else use another Redis"));
         }
-        if (needsDurability && cluster.server().durable() == null) {
-            unknown.add(subject + " does not report whether it keeps its data when it restarts; if it does, set its"
-                    + " spec.declared.durable to true, or else use another Redis");
+        if (SafeKeeping.needsPersistence(use) && cluster.server().durable() == null) {
+            unknown.add(new Problem(
+                    Accepted.PERSISTENCE_REQUIRED,
+                    subject + " does not report whether it keeps its data when it restarts; if it does, set its"
+                            + " spec.declared.durable to true, or else use another Redis"));
         }
         return unknown;
     }

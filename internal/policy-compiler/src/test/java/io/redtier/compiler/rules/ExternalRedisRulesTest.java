@@ -46,7 +46,7 @@ class ExternalRedisRulesTest {
                 "shop/pay",
                 Accepted.UNSAFE_EVICTION,
                 "spec.locks.payment: ExternalRedis shop/shop has memory policy allkeys-lru and may evict"
-                        + " a held lock; set the policy to noeviction, or point the clusterRef of the lock to a"
+                        + " a held lock; set the policy to noeviction, or point the clusterRef of each entry to a"
                         + " Redis with noeviction");
         assertAccepted(
                 Given.catalog()

@@ -90,6 +90,14 @@ final class Given {
         return this;
     }
 
+    /** The RedisCluster shop/shop with this spec, in YAML. */
+    Given clusterWith(String spec) {
+        ClusterFacts facts = ClusterFacts.of(Serialization.unmarshal(
+                "metadata: {namespace: shop, name: shop}\nspec: {" + spec + "}", RedisCluster.class));
+        clusters.put(facts.id(), facts);
+        return this;
+    }
+
     /** A RedisCluster that neither evicts nor forgets. */
     Given durableCluster(String id) {
         ClusterFacts facts = ClusterFacts.of(

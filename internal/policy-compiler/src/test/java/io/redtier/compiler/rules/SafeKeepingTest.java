@@ -84,16 +84,16 @@ class SafeKeepingTest {
                         .with(mail)
                         .resolve(),
                 "shop/mail",
-                Accepted.UNSAFE_EVICTION,
-                "spec.queues.outbox: RedisCluster shop/shop has memory policy allkeys-lru and may evict"
-                        + " jobs; set policy: noeviction and evictCachedValues: true, or change the clusterRef");
+                Accepted.PERSISTENCE_REQUIRED,
+                "spec.queues.outbox: RedisCluster shop/shop has no append-only file and loses jobs when it restarts, and"
+                        + " has memory policy allkeys-lru and may evict jobs; set persistence: {mode: AppendOnly, size:"
+                        + " 1Gi} in its spec, and policy: noeviction and evictCachedValues: true in its spec.memory;");
         assertRejected(
                 Given.catalog().safeCluster().with(mail).resolve(),
                 "shop/mail",
-                Accepted.UNSAFE_EVICTION,
-                "spec.queues.outbox: RedisCluster shop/shop loses jobs when its pods restart; set"
-                        + " clusterRef to one with persistence.mode AppendOnly and"
-                        + " memory.policy noeviction; see docs/change-mode.md");
+                Accepted.PERSISTENCE_REQUIRED,
+                "spec.queues.outbox: RedisCluster shop/shop has no append-only file and loses jobs when it restarts; set"
+                        + " persistence: {mode: AppendOnly, size: 1Gi} in its spec; see docs/storage.md#add-persistence");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(mail).resolve();
         assertAccepted(accepted, "shop/mail");
@@ -116,16 +116,15 @@ class SafeKeepingTest {
                         .with(policy)
                         .resolve(),
                 "shop/views",
-                Accepted.UNSAFE_EVICTION,
-                "spec.caches.counts: RedisCluster shop/shop has memory policy allkeys-lfu and may evict"
-                        + " pending write-behind changes; set policy: noeviction and evictCachedValues: true, or change the clusterRef");
+                Accepted.PERSISTENCE_REQUIRED,
+                "has memory policy allkeys-lfu and may evict pending write-behind changes; set persistence: {mode:"
+                        + " AppendOnly, size: 1Gi} in its spec, and policy: noeviction and evictCachedValues: true");
         assertRejected(
                 Given.catalog().safeCluster().with(policy).resolve(),
                 "shop/views",
-                Accepted.UNSAFE_EVICTION,
-                "spec.caches.counts: RedisCluster shop/shop loses pending write-behind changes when its"
-                        + " pods restart; set clusterRef to one with"
-                        + " persistence.mode AppendOnly and memory.policy noeviction");
+                Accepted.PERSISTENCE_REQUIRED,
+                "spec.caches.counts: RedisCluster shop/shop has no append-only file and loses pending write-behind"
+                        + " changes when it restarts; set persistence: {mode: AppendOnly, size: 1Gi} in its spec;");
         Resolution accepted =
                 Given.catalog().durableCluster("shop/shop").with(policy).resolve();
         assertAccepted(accepted, "shop/views");

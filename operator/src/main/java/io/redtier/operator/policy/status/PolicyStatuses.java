@@ -110,12 +110,13 @@ public final class PolicyStatuses {
         if (decisions.isEmpty()) {
             return policy.validation().condition();
         }
-        for (Decision decision : decisions.values()) {
-            Acceptance acceptance = decision.acceptance();
-            if (!acceptance.isAccepted()) {
-                // What of it is in force nevertheless, the condition Enforced says.
-                return acceptance.reason().with(acceptance.message());
-            }
+        List<Acceptance.Problem> problems = decisions.values().stream()
+                .flatMap(decision -> decision.acceptance().problems().stream())
+                .toList();
+        if (!problems.isEmpty()) {
+            Acceptance combined = Acceptance.rejected(problems);
+            // The condition Enforced says whether an earlier version is still in effect.
+            return combined.reason().with(combined.message());
         }
         Acceptance acceptance = decisions.values().iterator().next().acceptance();
         String warnings = decisions.values().stream()

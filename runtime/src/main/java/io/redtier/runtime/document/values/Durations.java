@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Duration strings as in the Gateway API (GEP-2257): {@code 500ms}, {@code 10s}, {@code 5m}, {@code 1h30m}. */
+/** Duration strings such as {@code 500ms}, {@code 1h30m} or {@code 7d}: the format of the Gateway API, and days. */
 public final class Durations {
-    // GEP-2257 allows at most four parts of at most five digits.
-    private static final Pattern WHOLE = Pattern.compile("([0-9]{1,5}(h|m|s|ms)){1,4}");
+    private static final Pattern WHOLE =
+            Pattern.compile("([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}");
     private static final Pattern PART = Pattern.compile("([0-9]+)(d|h|ms|m|s)");
     private static final long MAX_PART = 99_999;
 
@@ -24,14 +24,13 @@ public final class Durations {
         if (text == null || !WHOLE.matcher(text).matches()) {
             throw new IllegalArgumentException(
                     quote(text) + " is not a valid duration; use up to four numbers with the units"
-                            + " h, m, s, ms, such as \"500ms\", \"10s\" or \"1h30m\"");
+                            + " d, h, m, s, ms, such as \"500ms\", \"1h30m\" or \"7d\" (days come first, up to 3999d)");
         }
         return sum(text);
     }
 
     /**
-     * Reads a duration string that may also have days and numbers of more than five digits, such as {@code 30d} or
-     * {@code 180000ms}.
+     * Reads a duration string that may also have numbers of more than five digits, such as {@code 180000ms}.
      *
      * @throws IllegalArgumentException if the text is no duration; the message says what to write instead
      */
@@ -65,7 +64,8 @@ public final class Durations {
     }
 
     /**
-     * Writes a duration in its shortest form; parts below a millisecond are dropped.
+     * Writes a duration without days, because every version of the library must be able to read it from a policy document.
+     * Parts below a millisecond are dropped.
      *
      * @throws IllegalArgumentException if it is negative or above 99999 hours
      */
