@@ -15,6 +15,5 @@ spec:
     selector: {matchLabels: {app: checkout}}
   limits:
     per-ip:
-      algorithm: SlidingWindowCounter
       rate: {limit: 100, window: 1m}
       key: [{from: ClientIp}]

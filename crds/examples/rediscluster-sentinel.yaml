@@ -22,7 +22,6 @@ spec:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 2Gi}
   memory:
-    maxMemoryPercentOfLimit: 40
     policy: allkeys-lru
   config:
     timeout: "300"

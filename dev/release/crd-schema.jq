@@ -6,6 +6,9 @@ def convert:
   | (if .properties and (.["x-kubernetes-preserve-unknown-fields"] | not) then .additionalProperties //= false else . end)
   | (if .["x-kubernetes-int-or-string"] then del(.anyOf) | .type = ["integer", "string"] else . end)
   | (if .nullable and .type then .type = ([.type, "null"] | flatten) else . end)
+  # A CRD requires some fields with a validation rule, so that the error has a remedy.
+  | ([.properties // {} | to_entries[] | select(.value.description // "" | startswith("Required. ")) | .key] as $ruled
+    | if $ruled == [] then . else .required = (.required + $ruled | unique) end)
   # The API server applies defaults before it checks for required fields.
   | (if .required then .required -= [.properties // {} | to_entries[] | select(.value | has("default")) | .key] else . end)
   | (if .exclusiveMinimum == true then .exclusiveMinimum = .minimum else del(.exclusiveMinimum) end)

@@ -1,5 +1,4 @@
-# spec.caches.pages.http.paths: Required value
-# <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation
+# spec.caches[pages].http.paths: Required value: set for example paths: ["/products/**"]
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

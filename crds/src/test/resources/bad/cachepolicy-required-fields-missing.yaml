@@ -1,7 +1,6 @@
-# spec.clusterRef: Required value
-# spec.keyPrefix: Required value
-# spec.targetRefs: Required value
-# <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation
+# spec.clusterRef: Required value: set clusterRef: {name: shop}, with the name of your RedisCluster
+# spec.keyPrefix: Required value: set for example keyPrefix: "catalog:"
+# spec.targetRefs: Required value: set targetRefs: [{kind: Deployment, name: web}], with the name of your workload
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.caches.products.ttl: Invalid value: "-1h": spec.caches.products.ttl in body should match '^([0-9]{1,5}(h|m|s|ms)){1,4}$'
+# spec.caches.products.ttl: Invalid value: "-1h": spec.caches.products.ttl in body should match '^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'
 # spec.caches[products].ttl: Invalid value: "-1h": use a duration of at least 100ms, such as 500ms, 10s or 5m (m is minutes, ms milliseconds)
 apiVersion: redtier.io/v1alpha1
 kind: CachePolicy

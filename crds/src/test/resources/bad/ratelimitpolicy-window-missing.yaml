@@ -1,4 +1,4 @@
-# spec.limits[per-user].rate.window: Invalid value: this algorithm requires a window; set it, for example window: 1m
+# spec.limits[per-user].rate.window: Invalid value: this algorithm requires a window; set it, for example window: 1m, or set algorithm: Concurrency to limit requests in flight
 apiVersion: redtier.io/v1alpha1
 kind: RateLimitPolicy
 metadata:

@@ -1,4 +1,4 @@
-# spec.memory: Invalid value: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)
+# spec.memory: Invalid value: maxMemory and maxMemoryPercentOfLimit both set the size; remove one of them
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.config: Invalid value: loadmodule is not allowed, because it could run code or bypass security controls; remove it from config
+# spec.config: Invalid value: remove ["loadmodule"] from config; such directives could run code or bypass security controls
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

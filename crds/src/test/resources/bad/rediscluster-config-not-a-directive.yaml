@@ -1,4 +1,4 @@
-# spec.config: Invalid value: invalid directive name: TCP-KeepAlive; use lower-case names as in redis.conf, for example tcp-keepalive
+# spec.config: Invalid value: the names ["TCP-KeepAlive"] are invalid; use lower-case names as in redis.conf, for example tcp-keepalive
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

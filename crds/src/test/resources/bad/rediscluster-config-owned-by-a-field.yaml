@@ -1,4 +1,4 @@
-# spec.config: Invalid value: maxmemory is set by spec.memory; remove it from config
+# spec.config: Invalid value: remove ["maxmemory"] from config; use spec.memory.maxMemory and spec.memory.policy instead
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

@@ -1,4 +1,4 @@
-# spec.config: Invalid value: replicaof is managed by the operator; remove it from config
+# spec.config: Invalid value: remove ["replicaof"] from config; the operator manages such directives
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

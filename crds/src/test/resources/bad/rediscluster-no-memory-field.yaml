@@ -1,4 +1,4 @@
-# spec.memory: Invalid value: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)
+# spec.memory.maxMemory: Required value: Redis needs a size; set memory: {maxMemory: 256Mi}, or resources: {limits: {memory: 1Gi}} to give Redis 40% of that limit
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

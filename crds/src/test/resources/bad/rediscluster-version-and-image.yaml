@@ -1,4 +1,4 @@
-# spec: Invalid value: set exactly one of version (for example "8.8", which runs the image redis:8.8) and image
+# spec: Invalid value: set either version: "8.8", which runs the image redis:8.8, or image, but not both
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

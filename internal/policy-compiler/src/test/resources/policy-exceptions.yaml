@@ -27,7 +27,7 @@
 - {fields: [caches], schema: {required: [cluster, keyPrefix, ttl]}}
 - {fields: [locks], schema: {required: [cluster, keyPrefix, lease]}}
 - {fields: [queues], schema: {required: [cluster, keyPrefix]}}
-- {fields: [limits], schema: {required: [cluster, keyPrefix, algorithm, rate, key]}}
+- {fields: [limits], schema: {required: [cluster, keyPrefix, rate, key]}}
 
 # Fields that may be null
 - fields: [caches/refreshAhead, caches/nearCache, caches/warmUp, caches/writeBehind, caches/http, caches/loadLimit,

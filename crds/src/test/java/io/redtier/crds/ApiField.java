@@ -75,7 +75,10 @@ record ApiField(
             String type = foreign == null ? typeOf(schema) : typeOf(schema).replace("object", "Kubernetes " + foreign);
             JsonNode value = schema.path("default");
             String defaultValue = value.isValueNode() ? value.asText() : value.toString();
-            String described = schema.path("description").asText().replace(" Default: " + defaultValue + ".", "");
+            String described = schema.path("description")
+                    .asText()
+                    .replace(RequiredRules.MARK, "")
+                    .replace(" Default: " + defaultValue + ".", "");
 
             List<String> constraints = new ArrayList<>(required ? List.of("required") : List.of());
             constraints.addAll(limits(schema));
@@ -112,7 +115,8 @@ record ApiField(
             List<ApiField> children = new ArrayList<>();
             for (Map.Entry<String, JsonNode> child : object.path("properties").properties()) {
                 String name = child.getKey();
-                children.add(read(prefix + name, name, child.getValue(), required.contains(name)));
+                children.add(read(
+                        prefix + name, name, child.getValue(), required.contains(name) || isMarked(child.getValue())));
             }
             return children;
         }
@@ -120,6 +124,9 @@ record ApiField(
         /** A rule without a fieldPath belongs to {@code row}, because the items of a list have no row. */
         private void collectRules(String row, String path, JsonNode schema) {
             for (JsonNode rule : schema.path("x-kubernetes-validations")) {
+                if (RequiredRules.MESSAGES.containsValue(rule.path("message").asText())) {
+                    continue;
+                }
                 String field =
                         rule.has("fieldPath") ? path + rule.get("fieldPath").asText() : row;
                 rules.computeIfAbsent(field, any -> new LinkedHashSet<>())
@@ -135,6 +142,10 @@ record ApiField(
     /** Returns the schema of a list's items or a map's values, or a missing node. */
     private static JsonNode element(JsonNode schema) {
         return schema.has("items") ? schema.get("items") : schema.path("additionalProperties");
+    }
+
+    private static boolean isMarked(JsonNode schema) {
+        return schema.path("description").asText().startsWith(RequiredRules.MARK);
     }
 
     private static boolean isDuration(JsonNode schema) {

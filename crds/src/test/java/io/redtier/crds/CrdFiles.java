@@ -135,7 +135,10 @@ final class CrdFiles {
                         .filter(column -> Integer.valueOf(0).equals(column.getPriority()))
                         .forEach(column -> column.setPriority(null));
                 QuantityPatterns.addTo(version.getSchema().getOpenAPIV3Schema());
-                DurationHints.addTo(version.getSchema().getOpenAPIV3Schema());
+                DurationRules.addTo(version.getSchema().getOpenAPIV3Schema());
+                RequiredRules.addTo(
+                        definition.getSpec().getNames().getKind(),
+                        version.getSchema().getOpenAPIV3Schema());
             });
             return definition;
         }

@@ -80,7 +80,7 @@ class ServerRulesTest {
             version: "8.8", tls: {cipherSuites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]} | add a cipher suite for TLS 1.3
             version: "8.8", tls: {minVersion: TLSv1.3, cipherSuites: [TLS_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]} | have no effect
             version: "8.8", config: {tls-protocols: TLSv1.3}            | set by spec.tls.minVersion
-            version: "8.8", config: {tls-port: "1"}                     | tls-port is managed by the operator
+            version: "8.8", config: {tls-port: "1"}                     | remove ["tls-port"] from config
             version: "8.8", config: {tls-session-caching: "no"}         |
             """)
     void validatesANewRedisCluster(String fields, String message) throws Exception {

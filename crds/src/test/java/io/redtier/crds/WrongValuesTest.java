@@ -67,8 +67,8 @@ class WrongValuesTest {
     @MethodSource("rows")
     void goesOnWithAWarningWhereItWasTakenEarlier(Row row) throws Exception {
         ObjectNode stored = wrong(row);
-        // No version has stored a duration with days or a long number.
-        boolean malformed = row.answer().matches(".*: (days are not a unit|a number has at most five digits); .*");
+        // No version has stored a duration with such a long number.
+        boolean malformed = row.answer().matches(".*: (use at most 3999d|a number has at most five digits; .*)");
         List<String> warnings = malformed ? List.of() : warnings(stored);
         List<String> expected = refusal(stored, null).causes().stream()
                 .map(WrongValuesTest::withoutValue)

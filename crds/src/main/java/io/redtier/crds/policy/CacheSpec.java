@@ -31,7 +31,9 @@ import lombok.Data;
         fieldPath = ".refreshAhead")
 @ValidationRule(
         value =
-                "!has(self.refreshAhead) || !self.refreshAhead.threshold.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.ttl.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.refreshAhead.threshold) + duration(self.refreshAhead.threshold) <= duration(self.ttl)",
+                "!has(self.refreshAhead) || !self.refreshAhead.threshold.matches('" + Durations.PATTERN
+                        + "') || !self.ttl.matches('" + Durations.PATTERN
+                        + "') || duration(self.refreshAhead.threshold) + duration(self.refreshAhead.threshold) <= duration(self.ttl)",
         message = "refreshAhead.threshold must be at most half of ttl",
         messageExpression =
                 "'threshold ' + self.refreshAhead.threshold + ' is more than half of ttl ' + self.ttl + ', so values "
@@ -67,8 +69,9 @@ import lombok.Data;
         message = "tags.forwardHeaders applies only to a cache of HTTP responses; remove it, or set http",
         fieldPath = ".tags.forwardHeaders")
 @ValidationRule(
-        value =
-                "!has(self.staleIfError) || !self.staleIfError.freshFor.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.ttl.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.staleIfError.freshFor) < duration(self.ttl)",
+        value = "!has(self.staleIfError) || !self.staleIfError.freshFor.matches('" + Durations.PATTERN
+                + "') || !self.ttl.matches('" + Durations.PATTERN
+                + "') || duration(self.staleIfError.freshFor) < duration(self.ttl)",
         message =
                 "staleIfError.freshFor must be shorter than ttl, which also ends stale values; lower freshFor, or raise ttl",
         fieldPath = ".staleIfError.freshFor")

@@ -50,8 +50,10 @@ import lombok.Data;
                 "from: PathTemplate requires patterns in when.paths; set them, for example when: {paths: [\"/users/{id}\"]}",
         fieldPath = ".key")
 @ValidationRule(
-        value = "has(self.rate.window) || self.algorithm == 'CalendarWindow' || self.algorithm == 'Concurrency'",
-        message = "this algorithm requires a window; set it, for example window: 1m",
+        value =
+                "has(self.rate.window) || self.algorithm in ['CalendarWindow', 'Concurrency'] || has(self.calendar) || has(self.lease)",
+        message =
+                "this algorithm requires a window; set it, for example window: 1m, or set algorithm: Concurrency to limit requests in flight",
         fieldPath = ".rate.window")
 @ValidationRule(
         value = "!has(self.rate.window) || !(self.algorithm == 'CalendarWindow' || self.algorithm == 'Concurrency')",
@@ -101,8 +103,8 @@ public class LimitSpec {
                     + "any interval, and stores every request. SlidingWindowCounter: nearly exact, using two counters. "
                     + "TokenBucket: a bucket that refills at a constant rate and allows bursts. LeakyBucket: a bucket that "
                     + "drains at a constant rate; with queueSize, requests wait for their turn. "
-                    + "CalendarWindow: a quota for each day or month of calendar. Concurrency: a maximum number of requests in flight, across all instances.")
-    @Required
+                    + "CalendarWindow: a quota for each day or month of calendar. Concurrency: a maximum number of requests in flight, across all instances. Default: SlidingWindowCounter.")
+    @Default("SlidingWindowCounter")
     private LimitAlgorithm algorithm;
 
     @JsonPropertyDescription("The number of requests allowed per time window.")
@@ -148,7 +150,7 @@ public class LimitSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('3s')",
+            value = Durations.VALID + " && duration(self) >= duration('3s')",
             message = "use a duration of at least 3s, such as 15s or 1m")
     private String lease;
 

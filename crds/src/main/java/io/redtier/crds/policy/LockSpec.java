@@ -25,7 +25,7 @@ public class LockSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('100ms')",
+            value = Durations.VALID + " && duration(self) >= duration('100ms')",
             message = "use a duration of at least 100ms, such as 500ms, 10s or 1m")
     @Default("10s")
     private String lease;

@@ -14,8 +14,9 @@ import lombok.Data;
 /** Exponential back-off between attempts. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value =
-                "!has(self.initial) || !has(self.max) || !self.initial.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.max.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.initial) <= duration(self.max)",
+        value = "!has(self.initial) || !has(self.max) || !self.initial.matches('" + Durations.PATTERN
+                + "') || !self.max.matches('" + Durations.PATTERN
+                + "') || duration(self.initial) <= duration(self.max)",
         message = "initial must be at most max",
         messageExpression =
                 "'initial ' + self.initial + ' is longer than max ' + self.max + '; set max to at least ' + self.initial",

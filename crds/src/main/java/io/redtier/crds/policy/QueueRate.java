@@ -27,7 +27,7 @@ public class QueueRate {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s')",
+            value = Durations.VALID + " && duration(self) >= duration('1s')",
             message = "use a duration of at least 1s, such as 1s or 1m")
     @Default("1s")
     private String window;

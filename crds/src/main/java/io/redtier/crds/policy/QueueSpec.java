@@ -43,7 +43,7 @@ public class QueueSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value = "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s')",
+            value = Durations.VALID + " && duration(self) >= duration('1s')",
             message = "use a duration of at least 1s, such as 30s or 5m")
     @Default("30s")
     private String visibilityTimeout;

@@ -13,8 +13,9 @@ import lombok.Data;
 /** What keeps many callers from loading one missing value at once. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value =
-                "!has(self.lease) || !has(self.maxWait) || !self.lease.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || !self.maxWait.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.maxWait) <= duration(self.lease)",
+        value = "!has(self.lease) || !has(self.maxWait) || !self.lease.matches('" + Durations.PATTERN
+                + "') || !self.maxWait.matches('" + Durations.PATTERN
+                + "') || duration(self.maxWait) <= duration(self.lease)",
         message = "maxWait must be at most lease",
         messageExpression =
                 "'maxWait ' + self.maxWait + ' is longer than lease ' + self.lease + '; the lock is never held that long,"

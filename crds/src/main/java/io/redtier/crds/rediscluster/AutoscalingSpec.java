@@ -76,8 +76,7 @@ public class AutoscalingSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
+            value = Durations.VALID + " && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
             message = "use a duration from 10s to 24h, such as 60s")
     @Default("60s")
     private String scaleOutCooldown;
@@ -86,8 +85,7 @@ public class AutoscalingSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
+            value = Durations.VALID + " && duration(self) >= duration('10s') && duration(self) <= duration('24h')",
             message = "use a duration from 10s to 24h, such as 300s")
     @Default("300s")
     private String scaleInCooldown;

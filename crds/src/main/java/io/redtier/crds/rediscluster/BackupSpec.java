@@ -47,9 +47,8 @@ public class BackupSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1m') && duration(self) <= duration('168h')",
-            message = "use a duration from 1m to 168h (a week), such as 2h")
+            value = Durations.VALID + " && duration(self) >= duration('1m') && duration(self) <= duration('168h')",
+            message = "use a duration from 1m to 7d, such as 2h")
     @Default("2h")
     private String window;
 

@@ -20,8 +20,7 @@ public class ClusterModeSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s') && duration(self) <= duration('5m')",
+            value = Durations.VALID + " && duration(self) >= duration('1s') && duration(self) <= duration('5m')",
             message =
                     "use a duration from 1s to 5m, such as 5s or 15s; with a shorter timeout, a brief network interruption "
                             + "causes a failover")

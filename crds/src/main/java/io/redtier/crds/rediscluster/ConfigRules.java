@@ -34,8 +34,8 @@ public final class ConfigRules {
             "['cluster-allow-reads-when-down', 'cluster-allow-pubsubshard-when-down', 'cluster-slot-stats-enabled',"
                     + " 'cluster-compatibility-sample-ratio', 'cluster-slot-migration-log-max-len']";
     private static final String HOSTNAME_LIST = "['cluster-announce-hostname', 'cluster-preferred-endpoint-type']";
-    private static final String ADDRESS_LIST =
-            "['cluster-announce-ip', 'cluster-announce-port', 'cluster-announce-tls-port', 'cluster-announce-bus-port']";
+    private static final String CLUSTER_FIELDS_LIST =
+            "['cluster-enabled', 'cluster-node-timeout', 'cluster-require-full-coverage']";
 
     /** The directives of Cluster mode that {@code spec.config} may hold, because they change no address, port or election. */
     public static final List<String> CLUSTER_TUNING = names(CLUSTER_TUNING_LIST);
@@ -53,35 +53,48 @@ public final class ConfigRules {
     public static final String FAMILIES = "^(tls-|cluster-|replica-announce|slave-announce)";
 
     private static final String NONE = ".exists(d, d in self)";
-    private static final String FIRST = ".filter(d, d in self)[0] + ";
 
+    /** Ends the list of a message. The API server cannot estimate the cost of {@code join}, so messages use {@code format}. */
+    private static final String PRESENT = ".filter(d, d in self)])";
+
+    static final String NAME_MESSAGE = "'the names %s are invalid; use lower-case names as in redis.conf, for example"
+            + " tcp-keepalive'.format([self.filter(k, !k.matches('" + NAME + "'))])";
     static final String MEMORY = "!" + MEMORY_LIST + NONE;
-    static final String MEMORY_MESSAGE = MEMORY_LIST + FIRST + "' is set by spec.memory; remove it from config'";
+    static final String MEMORY_MESSAGE =
+            "'remove %s from config; use spec.memory.maxMemory and spec.memory.policy instead'.format([" + MEMORY_LIST
+                    + PRESENT;
     static final String PERSISTENCE = "!" + PERSISTENCE_LIST + NONE;
-    static final String PERSISTENCE_MESSAGE =
-            PERSISTENCE_LIST + FIRST + "' is set by spec.persistence; remove it from config'";
+    static final String PERSISTENCE_MESSAGE = "'remove %s from config; to keep the data, set spec.persistence:"
+            + " {mode: AppendOnly, size: 1Gi}'.format([" + PERSISTENCE_LIST + PRESENT;
     static final String AUTH = "!" + AUTH_LIST + NONE;
-    static final String AUTH_MESSAGE = AUTH_LIST + FIRST + "' is set by spec.auth; remove it from config'";
+    static final String AUTH_MESSAGE = "'remove %s from config; use spec.auth instead, which generates a password by"
+            + " default'.format([" + AUTH_LIST + PRESENT;
     static final String TLS = "!" + TLS_LIST + NONE;
     static final String TLS_MESSAGE = "tls-protocols, tls-ciphers and tls-ciphersuites are set by spec.tls.minVersion"
             + " and spec.tls.cipherSuites; use these fields, and remove the directive from config";
+    static final String HOSTNAMES = "!" + HOSTNAME_LIST + NONE;
+    static final String HOSTNAMES_MESSAGE =
+            "'remove %s from config; use spec.cluster.announceHostnames instead'.format([" + HOSTNAME_LIST + PRESENT;
     private static final String IN_FAMILY = "d.matches('" + FAMILIES + "') && !(d in " + TLS_LIST + ") && !(d in "
-            + TLS_TUNING_LIST + ") && !(d in " + CLUSTER_TUNING_LIST + ")";
+            + TLS_TUNING_LIST + ") && !(d in " + CLUSTER_TUNING_LIST + ") && !(d in " + CLUSTER_FIELDS_LIST
+            + ") && !(d in " + HOSTNAME_LIST + ")";
     static final String OWNED = "!" + OWNED_LIST + NONE + " && !self.exists(d, " + IN_FAMILY + ")";
-    static final String OWNED_MESSAGE =
-            "'cluster-enabled' in self ? 'cluster-enabled is set by spec.mode; remove it from config' :"
-                    + " 'cluster-node-timeout' in self ? 'use spec.cluster.nodeTimeout instead of cluster-node-timeout' :"
-                    + " 'cluster-require-full-coverage' in self ?"
-                    + " 'use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage' : "
-                    + HOSTNAME_LIST + NONE + " ? " + HOSTNAME_LIST + FIRST
-                    + "' is set by spec.cluster.announceHostnames; remove it from config' : "
-                    + ADDRESS_LIST + NONE + " ? " + ADDRESS_LIST + FIRST
-                    + "' is managed by the operator; remove it from config, and use spec.externalAccess for clients outside Kubernetes' : ("
-                    + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY
-                    + "))[0] + ' is managed by the operator; remove it from config'";
+    static final String OWNED_MESSAGE = "(self.exists(d, d.matches('^cluster-announce-(ip|.*port)$')) ?"
+            + " 'remove %s from config, and use spec.externalAccess for clients outside Kubernetes' :"
+            + " 'remove %s from config; the operator manages such directives').format(["
+            + OWNED_LIST + ".filter(d, d in self) + self.filter(d, " + IN_FAMILY + ")])";
     static final String DANGEROUS = "!" + DANGEROUS_LIST + NONE;
-    static final String DANGEROUS_MESSAGE = DANGEROUS_LIST + FIRST
-            + "' is not allowed, because it could run code or bypass security controls; remove it from config'";
+    static final String DANGEROUS_MESSAGE = "'remove %s from config; such directives could run code or bypass"
+            + " security controls'.format([" + DANGEROUS_LIST + PRESENT;
+
+    /** The operator translates the names that start with {@code min-slaves}, and {@link #OWNED} has the other exceptions. */
+    private static final String IS_DEPRECATED =
+            "d.contains('slave') && !d.matches('^(min-slaves-(to-write|max-lag)$|slaveof$|slave-announce|cluster-)')";
+
+    static final String DEPRECATED = "!self.exists(d, " + IS_DEPRECATED + ")";
+    static final String DEPRECATED_MESSAGE = "'the names %s are deprecated; replace slave with replica, but remove"
+            + " slave-priority and slave-read-only'.format([self.filter(d, " + IS_DEPRECATED + ")])";
+
     /** Names of Valkey for directives of spec.auth, which were taken at first: who has them already may keep them. */
     static final String PRIMARY_AUTH =
             "(!has(self.primaryauth) || (oldSelf.hasValue() && has(oldSelf.value().primaryauth)))"

@@ -12,26 +12,30 @@ import io.redtier.crds.MapLists;
 import io.redtier.crds.MemoryReserve;
 import io.redtier.crds.Sizes;
 import java.util.List;
+import java.util.Optional;
 import lombok.Data;
 
 /** How much memory Redis may use, and what it does then. Every property is explained, with unit and default, by its description. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-        value = "has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)",
-        message = "set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit (for example 40)")
+        value = "!has(self.maxMemory) || !has(self.maxMemoryPercentOfLimit)",
+        message = "maxMemory and maxMemoryPercentOfLimit both set the size; remove one of them")
 @SchemaCustomizer(value = MapLists.class, input = "budgets[namespace]")
 @Data
 public class MemorySpec {
 
+    private static final int DEFAULT_PERCENT_OF_LIMIT = 40;
+
     @JsonPropertyDescription(
-            "Memory that Redis can use for data (maxmemory), such as 512Mi or 2Gi. Set either this field or "
-                    + "maxMemoryPercentOfLimit.")
+            "Memory that Redis can use for data (maxmemory), such as 512Mi or 2Gi. Required without resources.limits.memory."
+                    + " Default: maxMemoryPercentOfLimit of that limit.")
     @ValidationRule(value = Sizes.AT_LEAST_1MI, message = Sizes.AT_LEAST_1MI_MESSAGE)
     private Quantity maxMemory;
 
+    // No default in the schema, because the field is not allowed together with maxMemory. Read it with percentOfLimit.
     @JsonPropertyDescription(
             "Memory that Redis can use for data, as a percentage of resources.limits.memory. Leave room for buffers "
-                    + "and forks: 40 is recommended with persistence, replicas or backups, and 75 without.")
+                    + "and forks: 40 is recommended with persistence, replicas or backups, and 75 without. Default: 40, unless maxMemory is set.")
     @Min(1)
     @Max(95)
     private Integer maxMemoryPercentOfLimit;
@@ -61,4 +65,11 @@ public class MemorySpec {
             "Memory budgets of the namespaces whose policies use this RedisCluster. While a namespace exceeds its budget, its caches store no new values; its locks, limits and queues continue. A budget is a soft limit. Default: none.")
     @Size(max = 256)
     private List<NamespaceBudget> budgets;
+
+    /** Returns the percentage of the memory limit that Redis gets; empty if {@code maxMemory} sets the size. */
+    public Optional<Integer> percentOfLimit() {
+        return maxMemory == null && maxMemoryPercentOfLimit == null
+                ? Optional.of(DEFAULT_PERCENT_OF_LIMIT)
+                : Optional.ofNullable(maxMemoryPercentOfLimit);
+    }
 }

@@ -19,7 +19,7 @@ import lombok.Data;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
         value = "has(self.version) != has(self.image)",
-        message = "set exactly one of version (for example \"8.8\", which runs the image redis:8.8) and image")
+        message = "set either version: \"8.8\", which runs the image redis:8.8, or image, but not both")
 @ValidationRule(
         value = "!has(self.server) || !has(self.image)",
         message = "server has no effect with image; remove server, or replace image with version",
@@ -59,6 +59,13 @@ import lombok.Data;
         message = RedisClusterSpec.SENTINEL_WITHOUT_EFFECT,
         fieldPath = ".sentinel",
         optionalOldSelf = true)
+@ValidationRule(
+        value = "has(self.memory.maxMemory) || has(self.memory.maxMemoryPercentOfLimit) || (has(self.resources) &&"
+                + " has(self.resources.limits) && 'memory' in self.resources.limits)",
+        message = "Redis needs a size; set memory: {maxMemory: 256Mi}, or resources: {limits: {memory: 1Gi}} to give"
+                + " Redis 40% of that limit",
+        fieldPath = ".memory.maxMemory",
+        reason = "FieldValueRequired")
 @ValidationRule(
         value = "!has(self.memory.maxMemoryPercentOfLimit) || (has(self.resources) && has(self.resources.limits) &&"
                 + " 'memory' in self.resources.limits)",
@@ -253,8 +260,9 @@ public class RedisClusterSpec {
     @SchemaFrom(type = ResourcesSchema.class)
     private ResourceRequirements resources;
 
-    @JsonPropertyDescription("The memory limit for data and the eviction policy.")
-    @Required
+    @JsonPropertyDescription(
+            "The memory limit for data and the eviction policy. Default: 40% of resources.limits.memory.")
+    @Default("{}")
     private MemorySpec memory;
 
     @JsonPropertyDescription("Whether and how data is written to disk. Default: no persistence.")
@@ -269,12 +277,11 @@ public class RedisClusterSpec {
     @JsonPropertyDescription(
             "Redis configuration directives by name, for example tcp-keepalive: \"300\". Directives that other fields"
                     + " of this resource control are rejected. Default: none.")
-    @Size(max = 64)
+    @Size(max = 128)
     @ValidationRule(
             value = "self.all(k, k.matches('" + ConfigRules.NAME + "'))",
             message = "directive names must be in lower case, as in redis.conf, for example tcp-keepalive",
-            messageExpression = "'invalid directive name: ' + self.filter(k, !k.matches('" + ConfigRules.NAME
-                    + "'))[0] + '; use lower-case names as in redis.conf, for example tcp-keepalive'")
+            messageExpression = ConfigRules.NAME_MESSAGE)
     @ValidationRule(
             value = ConfigRules.MEMORY,
             message = "one of these directives is set by spec.memory; remove it from config",
@@ -289,6 +296,19 @@ public class RedisClusterSpec {
             messageExpression = ConfigRules.AUTH_MESSAGE)
     @ValidationRule(value = ConfigRules.TLS, message = ConfigRules.TLS_MESSAGE)
     @ValidationRule(
+            value = "!('cluster-enabled' in self)",
+            message = "cluster-enabled is set by spec.mode; remove it from config")
+    @ValidationRule(
+            value = "!('cluster-node-timeout' in self)",
+            message = "use spec.cluster.nodeTimeout instead of cluster-node-timeout")
+    @ValidationRule(
+            value = "!('cluster-require-full-coverage' in self)",
+            message = "use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage")
+    @ValidationRule(
+            value = ConfigRules.HOSTNAMES,
+            message = "one of these directives is set by spec.cluster.announceHostnames; remove it from config",
+            messageExpression = ConfigRules.HOSTNAMES_MESSAGE)
+    @ValidationRule(
             value = ConfigRules.OWNED,
             message = "one of these directives is managed by the operator; remove it from config",
             messageExpression = ConfigRules.OWNED_MESSAGE)
@@ -298,6 +318,10 @@ public class RedisClusterSpec {
                     "one of these directives is not allowed, because it could run code or bypass security controls; remove it"
                             + " from config",
             messageExpression = ConfigRules.DANGEROUS_MESSAGE)
+    @ValidationRule(
+            value = ConfigRules.DEPRECATED,
+            message = "one of these directives has a deprecated name; replace slave with replica",
+            messageExpression = ConfigRules.DEPRECATED_MESSAGE)
     @ValidationRule(
             value = ConfigRules.PRIMARY_AUTH,
             message = ConfigRules.PRIMARY_AUTH_MESSAGE,

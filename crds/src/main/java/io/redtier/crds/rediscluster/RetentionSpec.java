@@ -30,7 +30,7 @@ public class RetentionSpec {
             message = "use a number from 1 to " + MAX_COUNT)
     private Integer count;
 
-    @JsonPropertyDescription("Age at which backups are deleted, such as 720h for 30 days."
+    @JsonPropertyDescription("Age at which backups are deleted, such as 30d."
             + " A count that is set can delete them earlier. Default: no age limit.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)

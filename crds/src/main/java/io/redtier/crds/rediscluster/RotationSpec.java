@@ -15,7 +15,7 @@ import lombok.Data;
         value = "!has(self.every) || !has(self.overlap) || !self.every.matches('" + Durations.PATTERN
                 + "') || !self.overlap.matches('" + Durations.PATTERN
                 + "') || duration(self.every) > duration(self.overlap)",
-        message = "every must be longer than overlap; set for example every: 720h and overlap: 1h",
+        message = "every must be longer than overlap; set for example every: 30d and overlap: 1h",
         fieldPath = ".every")
 @Data
 public class RotationSpec {
@@ -26,9 +26,8 @@ public class RotationSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1h') && duration(self) <= duration('8760h')",
-            message = "use a duration from 1h to 8760h (a year), such as 720h")
+            value = Durations.VALID + " && duration(self) >= duration('1h') && duration(self) <= duration('8760h')",
+            message = "use a duration from 1h to 365d, such as 30d")
     private String every;
 
     @JsonPropertyDescription(
@@ -36,9 +35,8 @@ public class RotationSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('5m') && duration(self) <= duration('720h')",
-            message = "use a duration from 5m (the time for all pods to receive the new password) to 720h, such as 1h")
+            value = Durations.VALID + " && duration(self) >= duration('5m') && duration(self) <= duration('720h')",
+            message = "use a duration from 5m (the time for all pods to receive the new password) to 30d, such as 1h")
     @Default("1h")
     private String overlap;
 

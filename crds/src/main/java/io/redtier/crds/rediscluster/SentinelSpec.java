@@ -50,8 +50,7 @@ public class SentinelSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('100ms') && duration(self) <= duration('5m')",
+            value = Durations.VALID + " && duration(self) >= duration('100ms') && duration(self) <= duration('5m')",
             message = SentinelSpec.DOWN_AFTER)
     @Default("5s")
     private String downAfter;
@@ -60,8 +59,7 @@ public class SentinelSpec {
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
-            value =
-                    "self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self) >= duration('1s') && duration(self) <= duration('1h')",
+            value = Durations.VALID + " && duration(self) >= duration('1s') && duration(self) <= duration('1h')",
             message = SentinelSpec.FAILOVER_TIMEOUT)
     @Default("10s")
     private String failoverTimeout;

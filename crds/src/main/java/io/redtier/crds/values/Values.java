@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 /** What values of a spec have to be. Pure. */
 final class Values {
 
-    private static final Pattern PART = Pattern.compile("([0-9]{1,5})(h|ms|m|s)");
+    private static final Pattern PART = Pattern.compile("([0-9]{1,5})(d|h|ms|m|s)");
     private static final Map<String, Duration> UNITS = Map.of(
+            "d", Duration.ofDays(1),
             "h", Duration.ofHours(1),
             "m", Duration.ofMinutes(1),
             "s", Duration.ofSeconds(1),

@@ -75,7 +75,7 @@ public record Cause(String reason, String field, String message) {
         return value.isTextual() ? quote(value.textValue()) : value.toString();
     }
 
-    private static String quote(String text) {
+    static String quote(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 

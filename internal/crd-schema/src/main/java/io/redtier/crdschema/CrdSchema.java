@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceSubresourceScale;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceSubresources;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -98,6 +99,22 @@ public final class CrdSchema {
         return result;
     }
 
+    /**
+     * Returns the violations that an API server does not report for a new object, because it skips all rules after an error
+     * in the structure. Only the rules that read a field with such an error are still skipped.
+     *
+     * @param reported the causes of {@link #admit}
+     */
+    public List<Cause> hiddenViolations(ObjectNode object, List<Cause> reported) {
+        List<Cause> causes = new ArrayList<>();
+        if (rules != null && reported.contains(NOT_CHECKED)) {
+            ObjectNode prepared = object.deepCopy();
+            prepared.remove("status");
+            rules.validate("", Correlation.of(schema, prepare(prepared), null), new BrokenFields(reported), causes);
+        }
+        return causes;
+    }
+
     /** The paths of the fields of {@code object} that {@link #admit} would prune; for strict field validation. */
     public List<String> unknownFields(ObjectNode object) {
         return describeUnknownFields(object).stream().map(UnknownField::path).toList();
@@ -126,7 +143,7 @@ public final class CrdSchema {
         if (causes.stream().anyMatch(Cause::blocksRules)) {
             causes.add(NOT_CHECKED);
         } else if (rules != null) {
-            rules.validate("", correlation, causes);
+            rules.validate("", correlation, BrokenFields.NONE, causes);
         }
         if (!causes.isEmpty()) {
             throw new InvalidObjectException(

@@ -53,6 +53,10 @@ final class Rule {
         return !usesOldSelf || value.old() != null || Boolean.TRUE.equals(rule.getOptionalOldSelf());
     }
 
+    String expression() {
+        return rule.getRule();
+    }
+
     boolean usesOldSelf() {
         return usesOldSelf;
     }

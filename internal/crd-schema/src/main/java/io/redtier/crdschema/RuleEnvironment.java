@@ -25,6 +25,9 @@ public final class RuleEnvironment {
     private static final CelStringExtensions STRINGS =
             CelExtensions.strings(EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.REVERSE)));
 
+    private static final CelStringExtensions STRINGS_WITHOUT_FORMAT = CelExtensions.strings(EnumSet.complementOf(
+            EnumSet.of(CelStringExtensions.Function.REVERSE, CelStringExtensions.Function.FORMAT)));
+
     /** To evaluate rules. {@code self} has no static type, since values are maps and lists without one. */
     static final Cel UNTYPED = CelFactory.plannerCelBuilder()
             .setOptions(OPTIONS)
@@ -32,9 +35,10 @@ public final class RuleEnvironment {
             .addVar("self", SimpleType.DYN)
             .addVar("oldSelf", SimpleType.DYN)
             .addCompilerLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
-            .addRuntimeLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
+            .addRuntimeLibraries(STRINGS_WITHOUT_FORMAT, CelExtensions.sets(), CelExtensions.optional())
             .addFunctionDeclarations(QuantityFunctions.declarations())
             .addFunctionBindings(QuantityFunctions.bindings())
+            .addFunctionBindings(FormatFunction.binding())
             .build();
 
     private RuleEnvironment() {}

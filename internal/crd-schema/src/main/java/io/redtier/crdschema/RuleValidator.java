@@ -60,35 +60,39 @@ final class RuleValidator {
     }
 
     /** Adds to {@code causes} what the rules find wrong in {@code value}; a null value is left to the rules around it. */
-    void validate(String path, Correlation value, List<Cause> causes) {
+    void validate(String path, Correlation value, BrokenFields broken, List<Cause> causes) {
         JsonNode node = value.value();
-        if (node == null || node.isNull()) {
+        if (node == null || node.isNull() || broken.contains(path)) {
             return;
         }
-        evaluate(path, value, causes);
+        evaluate(path, value, broken, causes);
         if (node.isObject()) {
             for (String name : Schemas.names(node)) {
                 if (properties.containsKey(name)) {
-                    properties.get(name).validate(path.isEmpty() ? name : path + "." + name, value.field(name), causes);
+                    properties
+                            .get(name)
+                            .validate(path.isEmpty() ? name : path + "." + name, value.field(name), broken, causes);
                 } else if (values != null && !Schemas.properties(schema).containsKey(name)) {
-                    values.validate(path + "[" + name + "]", value.field(name), causes);
+                    values.validate(path + "[" + name + "]", value.field(name), broken, causes);
                 }
             }
         } else if (node.isArray() && items != null) {
             for (int i = 0; i < node.size(); i++) {
-                items.validate(path + "[" + i + "]", value.element(i), causes);
+                items.validate(path + "[" + i + "]", value.element(i), broken, causes);
             }
         }
     }
 
-    private void evaluate(String path, Correlation value, List<Cause> causes) {
+    private void evaluate(String path, Correlation value, BrokenFields broken, List<Cause> causes) {
         if (rules.isEmpty()) {
             return;
         }
         Object self = convert(value.value());
         Object oldSelf = value.old() == null ? null : convert(value.old());
         for (Rule rule : rules) {
-            if (rule.appliesTo(value) && (rule.usesOldSelf() || !value.isUnchanged())) {
+            if (rule.appliesTo(value)
+                    && (rule.usesOldSelf() || !value.isUnchanged())
+                    && !broken.areReadBy(path, rule.expression())) {
                 rule.violation(path, value, self, oldSelf).ifPresent(causes::add);
             }
         }

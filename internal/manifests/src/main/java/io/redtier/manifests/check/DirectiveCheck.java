@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the operator's rules for {@code spec.config}. Unlike the CRD, they name all rejected directives. Pure. */
+/** Runs the operator's rules for {@code spec.config}, which also apply if the CRD's rules cannot be evaluated. Pure. */
 final class DirectiveCheck {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ final class DirectiveCheck {
         Map<String, String> config = DirectiveNames.canonical(written);
         List<Finding> findings = new ArrayList<>();
         RefusedDirectives.in(config).forEach((name, reason) -> {
-            if (!mentions(ofSchema, ": " + name + " is ")) {
+            if (!mentions(ofSchema, name)) {
                 String message = RefusedDirectives.describe(Map.of(name, reason));
                 findings.add(manifest.finding(
                         Severity.error,
@@ -55,7 +55,12 @@ final class DirectiveCheck {
         return findings;
     }
 
-    private static boolean mentions(List<Finding> findings, String text) {
-        return findings.stream().anyMatch(finding -> finding.message().contains(text));
+    private static boolean mentions(List<Finding> findings, String directive) {
+        return findings.stream()
+                .map(Finding::message)
+                .filter(message -> message.startsWith("spec.config: "))
+                .anyMatch(message -> message.contains('"' + directive + '"')
+                        || (directive.contains("-")
+                                && List.of(message.split("[ ,]", -1)).contains(directive)));
     }
 }

@@ -47,9 +47,11 @@ public final class ManifestCheck {
             SchemaCheck.admit(manifest, ofSchema).ifPresent(resources::add);
             findings.addAll(ofSchema);
             outsideDocuments.addAll(DirectiveCheck.of(manifest, ofSchema));
+            outsideDocuments.addAll(ValueCheck.ofReplicas(manifest));
         }
         resources.forEach(resource -> outsideDocuments.addAll(ValueCheck.ofSchedules(resource)));
         resources.forEach(resource -> outsideDocuments.addAll(ValueCheck.ofExternalAccess(resource)));
+        outsideDocuments.addAll(DraftCheck.of(own, resources));
         OtherObjects objects = new OtherObjects(others);
         List<PolicyDocument> documents =
                 PolicyCheck.run(lastDefinitions(resources, findings), objects, options, findings, outsideDocuments);

@@ -89,7 +89,9 @@ final class SchemaCheck {
             ObjectNode stored = schema.admit(sent, null);
             return errors.isEmpty() ? typed(manifest, stored, kind, errors) : Optional.empty();
         } catch (InvalidObjectException e) {
-            e.causes().stream().distinct().forEach(cause -> errors.add(error(manifest, cause)));
+            Stream.concat(e.causes().stream(), schema.hiddenViolations(sent, e.causes()).stream())
+                    .distinct()
+                    .forEach(cause -> errors.add(error(manifest, cause)));
             return Optional.empty();
         }
     }
@@ -154,7 +156,8 @@ final class SchemaCheck {
         if (cause.message().matches("(?s)(Invalid|Unsupported) value: \"[^\"]*\\$\\{.*")) {
             return "; substitute the variable first, as in: flux envsubst < FILE | kubectl redtier check -f -";
         }
-        if (cause.message().equals("Required value") && cause.field().matches("spec\\.(clusterRef|mode|targetRefs)")) {
+        if (cause.message().startsWith("Required value")
+                && cause.field().matches("spec\\.(clusterRef|mode|targetRefs)")) {
             return "; if this is a patch, render it first, as in: kubectl kustomize DIR | kubectl redtier check -f -";
         }
         if (cause.message().endsWith("must be of type string: \"boolean\"")) {

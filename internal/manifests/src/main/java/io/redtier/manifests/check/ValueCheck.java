@@ -3,6 +3,7 @@ package io.redtier.manifests.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.crds.conditions.FeatureConditions.ExternallyReachable;
 import io.redtier.crds.conditions.SharedConditions.DoubtfulValues;
+import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.values.QuantityLimits;
 import io.redtier.crds.values.WeekdaySteps;
@@ -56,6 +57,25 @@ final class ValueCheck {
                         "spec.externalAccess: spec.tls is not set, so the operator creates no new external Service; set"
                                 + " tls: {enabled: true}, or tls: {enabled: false} to send passwords and data over other"
                                 + " networks unencrypted"));
+    }
+
+    /** Returns a warning if a RedisCluster in Cluster mode has no replicas, which is the default. */
+    static List<Finding> ofReplicas(Manifest manifest) {
+        JsonNode spec = manifest.json().path("spec");
+        boolean autoscaled = spec.path("autoscaling").hasNonNull("maxReplicas")
+                && !spec.at("/autoscaling/dryRun").asBoolean();
+        if (!manifest.kind().equals(ResourceKind.RedisCluster.name())
+                || !spec.path("mode").asText().equals(Mode.Cluster.name())
+                || (spec.hasNonNull("replicas")
+                        && !spec.get("replicas").asText().equals("0"))
+                || autoscaled) {
+            return List.of();
+        }
+        return List.of(manifest.finding(
+                Severity.warning,
+                "NoReplicas",
+                "spec.replicas: Cluster mode without replicas has no failover, so a shard is unavailable whenever its"
+                        + " pod restarts; set replicas: 1"));
     }
 
     /** Returns the operator's warnings about the schedules of a RedisCluster. */

@@ -294,10 +294,10 @@ class ManifestCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            slave-serve-stale-data: "yes"           | 1 | deprecated name
+            slave-serve-stale-data: "yes"           | 1 | are deprecated
             notify-keyspace-events: "a\\nb"         | 1 | remove line breaks
             min-slaves-to-write: "1"                | 1 | would reject all writes
-            bind: a, port: "1", daemonize: "no"     | 3 | spec.config.daemonize is rejected
+            bind: a, port: "1", daemonize: "no"     | 1 | remove ["bind", "port", "daemonize"] from config
             """)
     void namesEachHarmfulDirectiveOnce(String config, int count, String message) {
         assertThat(check(REDIS.replace("mode:", "config: {" + config + "}, mode:"), true)

@@ -21,6 +21,8 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,7 @@ import java.util.regex.Pattern;
  */
 final class EntrySchemas {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String REQUIRED = "Required. ";
     /** A CRD only describes a default that the API server must not add to objects. */
     private static final Pattern DESCRIBED_DEFAULT = Pattern.compile(" Default: (true|false|\\d\\w*)\\.$");
 
@@ -70,8 +73,27 @@ final class EntrySchemas {
     }
 
     private static JsonNode spec(String resource) {
-        return PolicyExceptions.yaml("../../crds/" + resource + ".redtier.io-v1.yml")
-                .requiredAt("/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties");
+        JsonNode spec = PolicyExceptions.yaml("../../crds/" + resource + ".redtier.io-v1.yml")
+                .requiredAt("/spec/versions/1/schema/openAPIV3Schema/properties/spec");
+        listRequired(spec);
+        return spec.get("properties");
+    }
+
+    /** Adds to {@code required} the fields that a CRD requires with a validation rule. */
+    private static void listRequired(JsonNode schema) {
+        Set<String> required = new TreeSet<>();
+        schema.path("required").forEach(name -> required.add(name.asText()));
+        schema.path("properties").forEachEntry((name, field) -> {
+            String description = field.path("description").asText();
+            if (description.startsWith(REQUIRED)) {
+                ((ObjectNode) field).put("description", description.substring(REQUIRED.length()));
+                required.add(name);
+            }
+        });
+        if (!required.isEmpty()) {
+            ((ObjectNode) schema).set("required", JSON.valueToTree(required));
+        }
+        schema.forEach(EntrySchemas::listRequired);
     }
 
     private void define(String name, Class<?> entry, JsonNode spec) {

@@ -42,9 +42,9 @@ public record MaxMemory(RedisCluster cluster, Optional<StatefulSet> set) {
                 // A lower percentage of the new limit must not evict keys while the old limit still applies.
                 return Optional.of(Math.min(safe.get(), wanted));
             }
-            Integer percent = cluster.getSpec().getMemory().getMaxMemoryPercentOfLimit();
-            if (percent != null) {
-                return Optional.of(limit * percent / 100);
+            Optional<Integer> percent = cluster.getSpec().getMemory().percentOfLimit();
+            if (percent.isPresent()) {
+                return Optional.of(limit * percent.get() / 100);
             }
             // The container would be killed before it had used what the spec gives it.
             return wanted >= limit ? Optional.of(safe.orElse(limit * 3 / 4)) : Optional.empty();

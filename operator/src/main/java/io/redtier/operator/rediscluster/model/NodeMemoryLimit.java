@@ -18,7 +18,7 @@ public final class NodeMemoryLimit {
         if (memory.getMaxMemory() != null) {
             return Optional.of(Quantity.getAmountInBytes(memory.getMaxMemory()).longValue());
         }
-        int percent = Optional.ofNullable(memory.getMaxMemoryPercentOfLimit()).orElse(100);
+        int percent = memory.percentOfLimit().orElseThrow();
         return Optional.ofNullable(cluster.getSpec().getResources())
                 .map(resources -> resources.getLimits())
                 .map(limits -> limits.get("memory"))

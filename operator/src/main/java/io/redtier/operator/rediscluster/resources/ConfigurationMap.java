@@ -127,8 +127,11 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
 
     /** What the start script has to know and may change without a restart of the pods. */
     private static String startEnvironment(RedisCluster cluster, int dataPods) {
-        Integer percent = cluster.getSpec().getMemory().getMaxMemoryPercentOfLimit();
-        return (percent == null ? "" : "MAXMEMORY_PERCENT=" + percent + "\n")
+        return cluster.getSpec()
+                        .getMemory()
+                        .percentOfLimit()
+                        .map(percent -> "MAXMEMORY_PERCENT=" + percent + "\n")
+                        .orElse("")
                 + (Restoration.isUnderWay(cluster)
                         ? "STORE=" + ClusterNames.host(cluster, ClusterNames.restore(cluster)) + "\n"
                         : "")

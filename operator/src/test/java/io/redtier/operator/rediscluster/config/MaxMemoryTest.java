@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.NodeMemoryLimit;
 import io.redtier.operator.rediscluster.resize.SizedPods;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,21 @@ class MaxMemoryTest {
         pod.getMetadata().getLabels().put(ClusterPods.REVISION, "new");
 
         assertThat(maxMemory(pod, 256)).contains(200 * MI);
+    }
+
+    @Test
+    void withoutASizeRedisGets40PercentOfTheLimit() {
+        RedisCluster shop = Specs.sentinel();
+        shop.getSpec().getMemory().setMaxMemory(null);
+        StatefulSet observed = SizedPods.observed(shop, "limits: {memory: 1000Mi}");
+        shop.getSpec()
+                .setResources(new ResourceRequirementsBuilder()
+                        .addToLimits("memory", new Quantity("1000Mi"))
+                        .build());
+
+        assertThat(NodeMemoryLimit.of(shop)).contains(400 * MI);
+        assertThat(new MaxMemory(shop, Optional.of(observed)).forPod(pod(1000, 1000), Optional.empty()))
+                .contains(400 * MI);
     }
 
     private void usePercent(int percent) {

@@ -1,0 +1,134 @@
+package io.redtier.manifests.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redtier.manifests.read.Finding;
+import io.redtier.manifests.read.Finding.Severity;
+import io.redtier.manifests.read.SourceFile;
+import io.redtier.runtime.document.PolicyDocuments;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The manifests of a new user are accepted, or need only one correction. */
+class FirstManifestTest {
+
+    private static final String SPEC =
+            "{mode: Sentinel, replicas: 2, version: \"8.8\", memory: {maxMemory: 256Mi}, persistence: {mode: AppendOnly, size: 1Gi}}";
+    private static final String REDIS = """
+            apiVersion: redtier.io/v1
+            kind: RedisCluster
+            metadata: {name: shop}
+            spec: %s
+            ---
+            """;
+    private static final String CACHES = """
+            apiVersion: redtier.io/v1
+            kind: CachePolicy
+            metadata: {name: shop}
+            spec:
+              clusterRef: {name: shop}
+              targetRefs: [{kind: Deployment, name: web}]
+              keyPrefix: "shop:"
+              caches: {pages: {ttl: 5m, http: {paths: ["/products/**"]}}, sessions: {ttl: 1d, onlyCopy: true}}
+              locks: {checkout: {}}
+              queues: {mails: {}, reports: {}}
+            ---
+            """;
+    private static final String LIMITS = """
+            apiVersion: redtier.io/v1
+            kind: RateLimitPolicy
+            metadata: {name: shop}
+            spec:
+              clusterRef: {name: shop}
+              targetRefs: [{kind: Deployment, name: web}]
+              limits: {per-user: {rate: {limit: 100, window: 1m}, key: [{from: Header, name: X-User-Id}]}}
+            """;
+
+    @Test
+    void aShopIsAcceptedAndItsDocumentHasNeitherDaysNorAnOmittedAlgorithm() {
+        Report report = check(REDIS.formatted(SPEC) + CACHES + LIMITS);
+
+        assertThat(report.findings()).noneMatch(finding -> finding.isError() || finding.severity() == Severity.warning);
+        assertThat(PolicyDocuments.write(report.documents().getFirst()))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"ttl\":\"24h\"", "\"algorithm\":\"SlidingWindowCounter\"", "checkout", "reports");
+    }
+
+    @Test
+    void aMemoryLimitSufficesAsTheSize() {
+        assertThat(errors(REDIS.formatted("{mode: Standalone, version: \"8.8\", resources: {limits: {memory: 1Gi}}}")))
+                .isEmpty();
+    }
+
+    @Test
+    void theFirstCheckNamesAllCorrectionsOfAllResources() {
+        assertThat(errors(REDIS.formatted("{mode: Sentinel}") + CACHES.replace("  keyPrefix: \"shop:\"\n", "")))
+                .satisfiesExactlyInAnyOrder(
+                        error -> assertThat(error).contains("version: \"8.8\""),
+                        error -> assertThat(error).contains("set replicas: 2"),
+                        error -> assertThat(error).contains("set memory: {maxMemory: 256Mi}"),
+                        error -> assertThat(error).contains("keyPrefix: \"web:\""),
+                        error -> assertThat(error)
+                                .contains("spec.locks.checkout", "set persistence: {mode: AppendOnly, size: 1Gi}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {mode: Sentinel, version: 8.8, memory: {maxMemory: 1Gi}}                        | spec.version       | spec.replicas
+            {mode: cluster, shards: 3, version: "8.8"}                                      | spec.mode          | spec.memory.maxMemory
+            {mode: Standalone, version: "8.8", memory: {maxMemory: 1Gi}, config: {port: 1}} | spec.config.port   | spec.config.port is rejected
+            """)
+    void aWrongTypeOrEnumValueHidesNoOtherErrorAndCausesNone(String spec, String wrong, String other) {
+        assertThat(errors(REDIS.formatted(spec)))
+                .map(error -> error.substring(0, error.indexOf(':')))
+                .containsExactlyInAnyOrder(wrong, other);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rate: {limit: 9, window: 1m, burst: 20}     | algorithm: TokenBucket
+            rate: {limit: 9, window: 1m, queueSize: 20} | algorithm: LeakyBucket
+            rate: {limit: 9}                            | algorithm: Concurrency
+            rate: {limit: 9}, lease: 10s                | algorithm: Concurrency
+            rate: {limit: 9}, calendar: {period: Month} | algorithm: CalendarWindow
+            """)
+    void theFieldsOfAnotherAlgorithmNeedOneCorrection(String fields, String correction) {
+        String rate = "rate: {limit: 100, window: 1m}";
+
+        assertThat(errors(LIMITS.replace(rate, fields)))
+                .singleElement()
+                .asString()
+                .contains(correction);
+        assertThat(errors(LIMITS.replace(rate, correction + ", " + fields))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            mode: Cluster, shards: 3              | 1
+            mode: Cluster, shards: 3, replicas: 0 | 1
+            mode: Cluster, shards: 3, replicas: 1 | 0
+            mode: Standalone                      | 0
+            """)
+    void warnsOfClusterModeWithoutReplicas(String fields, int warnings) {
+        assertThat(check(REDIS.formatted("{version: \"8.8\", memory: {maxMemory: 1Gi}, " + fields + "}"))
+                        .findings())
+                .hasSize(warnings)
+                .allMatch(finding -> finding.severity() == Severity.warning
+                        && finding.message().endsWith("set replicas: 1"));
+    }
+
+    private static List<String> errors(String yaml) {
+        return check(yaml).findings().stream()
+                .filter(Finding::isError)
+                .map(Finding::message)
+                .toList();
+    }
+
+    private static Report check(String yaml) {
+        return ManifestCheck.of(
+                List.of(new SourceFile("f", yaml.getBytes(StandardCharsets.UTF_8))), new CheckOptions("shop", false));
+    }
+}
