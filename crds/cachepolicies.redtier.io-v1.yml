@@ -181,9 +181,12 @@ spec:
                             messageExpression: self.filter(h, !h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))[0]
                               + ' is not a valid header name; use a name such as Accept-Language'
                             rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))
-                      required:
-                      - paths
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .paths
+                        message: 'set for example paths: ["/products/**"]'
+                        reason: FieldValueRequired
+                        rule: has(self.paths)
                     invalidation:
                       enum:
                       - Delete
@@ -203,23 +206,26 @@ spec:
                         queueTimeout:
                           default: 5s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - maxConcurrent
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .maxConcurrent
+                        message: 'set for example maxConcurrent: 10'
+                        reason: FieldValueRequired
+                        rule: has(self.maxConcurrent)
                     nearCache:
                       properties:
                         enabled:
@@ -233,36 +239,36 @@ spec:
                         ttl:
                           default: 30s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
                     negativeTtl:
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     onRedisFailure:
                       default: {}
                       properties:
@@ -277,20 +283,20 @@ spec:
                           type: boolean
                         staleFor:
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .staleFor
@@ -314,23 +320,27 @@ spec:
                       properties:
                         threshold:
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
-                      required:
-                      - threshold
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .threshold
+                        message: 'set at most half of ttl, for example threshold:
+                          1m'
+                        reason: FieldValueRequired
+                        rule: has(self.threshold)
                     staleIfError:
                       properties:
                         answers:
@@ -340,40 +350,43 @@ spec:
                           type: array
                         freshFor:
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                         retryAfter:
                           default: 5s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - freshFor
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .freshFor
+                        message: 'set less than ttl, for example freshFor: 1m'
+                        reason: FieldValueRequired
+                        rule: has(self.freshFor)
                     stampedeProtection:
                       default: {}
                       properties:
@@ -386,36 +399,35 @@ spec:
                         lease:
                           default: 10s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                         maxWait:
                           default: 2s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                            rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                         mode:
                           default: Lock
                           enum:
@@ -430,9 +442,12 @@ spec:
                         messageExpression: '''maxWait '' + self.maxWait + '' is longer
                           than lease '' + self.lease + ''; the lock is never held
                           that long, so set maxWait to at most '' + self.lease'
-                        rule: '!has(self.lease) || !has(self.maxWait) || !self.lease.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || !self.maxWait.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || duration(self.maxWait) <= duration(self.lease)'
+                        rule: '!has(self.lease) || !has(self.maxWait) || !self.lease.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || !self.maxWait.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || duration(self.maxWait.contains(''d'') ? ''%sh%s''.format([string(int(self.maxWait.split(''d'')[0])
+                          * 24), self.maxWait.split(''d'')[1]]) : self.maxWait) <=
+                          duration(self.lease.contains(''d'') ? ''%sh%s''.format([string(int(self.lease.split(''d'')[0])
+                          * 24), self.lease.split(''d'')[1]]) : self.lease)'
                       - fieldPath: .beta
                         message: 'beta applies only to mode Probabilistic; remove
                           beta, or set mode: Probabilistic'
@@ -485,19 +500,19 @@ spec:
                     ttl:
                       default: 1h
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     ttlJitterPercent:
                       default: 10
                       maximum: 50.0
@@ -524,20 +539,20 @@ spec:
                         flushInterval:
                           default: 5s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                         maxAttempts:
                           default: 5
                           maximum: 100.0
@@ -570,9 +585,15 @@ spec:
                     messageExpression: '''threshold '' + self.refreshAhead.threshold
                       + '' is more than half of ttl '' + self.ttl + '', so values
                       would be reloaded constantly; use at most half of ttl'''
-                    rule: '!has(self.refreshAhead) || !self.refreshAhead.threshold.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.refreshAhead.threshold)
-                      + duration(self.refreshAhead.threshold) <= duration(self.ttl)'
+                    rule: 'has(self.refreshAhead) && !has(self.refreshAhead.threshold)
+                      || (!has(self.refreshAhead) || !self.refreshAhead.threshold.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || !self.ttl.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || duration(self.refreshAhead.threshold.contains(''d'') ? ''%sh%s''.format([string(int(self.refreshAhead.threshold.split(''d'')[0])
+                      * 24), self.refreshAhead.threshold.split(''d'')[1]]) : self.refreshAhead.threshold)
+                      + duration(self.refreshAhead.threshold.contains(''d'') ? ''%sh%s''.format([string(int(self.refreshAhead.threshold.split(''d'')[0])
+                      * 24), self.refreshAhead.threshold.split(''d'')[1]]) : self.refreshAhead.threshold)
+                      <= duration(self.ttl.contains(''d'') ? ''%sh%s''.format([string(int(self.ttl.split(''d'')[0])
+                      * 24), self.ttl.split(''d'')[1]]) : self.ttl))'
                   - fieldPath: .onRedisFailure.mode
                     message: 'mode ServeStale serves values from the near cache, which
                       is not enabled; set nearCache: {enabled: true}, or mode: Bypass'
@@ -605,9 +626,13 @@ spec:
                   - fieldPath: .staleIfError.freshFor
                     message: staleIfError.freshFor must be shorter than ttl, which
                       also ends stale values; lower freshFor, or raise ttl
-                    rule: '!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.staleIfError.freshFor)
-                      < duration(self.ttl)'
+                    rule: 'has(self.staleIfError) && !has(self.staleIfError.freshFor)
+                      || (!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || !self.ttl.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || duration(self.staleIfError.freshFor.contains(''d'') ? ''%sh%s''.format([string(int(self.staleIfError.freshFor.split(''d'')[0])
+                      * 24), self.staleIfError.freshFor.split(''d'')[1]]) : self.staleIfError.freshFor)
+                      < duration(self.ttl.contains(''d'') ? ''%sh%s''.format([string(int(self.ttl.split(''d'')[0])
+                      * 24), self.ttl.split(''d'')[1]]) : self.ttl))'
                   - fieldPath: .staleIfError
                     message: 'staleIfError does not apply to HTTP responses; remove
                       it, and send Cache-Control: stale-if-error'
@@ -720,33 +745,32 @@ spec:
                     lease:
                       default: 10s
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     maxWait:
                       default: 0s
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                        rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                     minReplicasAcked:
                       default: 0
                       maximum: 15.0
@@ -779,46 +803,49 @@ spec:
                         initial:
                           default: 2s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                         max:
                           default: 1m
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .max
                         message: initial must be at most max
                         messageExpression: '''initial '' + self.initial + '' is longer
                           than max '' + self.max + ''; set max to at least '' + self.initial'
-                        rule: '!has(self.initial) || !has(self.max) || !self.initial.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || !self.max.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || duration(self.initial) <= duration(self.max)'
+                        rule: '!has(self.initial) || !has(self.max) || !self.initial.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || !self.max.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || duration(self.initial.contains(''d'') ? ''%sh%s''.format([string(int(self.initial.split(''d'')[0])
+                          * 24), self.initial.split(''d'')[1]]) : self.initial) <=
+                          duration(self.max.contains(''d'') ? ''%sh%s''.format([string(int(self.max.split(''d'')[0])
+                          * 24), self.max.split(''d'')[1]]) : self.max)'
                     clusterRef:
                       properties:
                         kind:
@@ -848,17 +875,16 @@ spec:
                     keepCompleted:
                       default: 1h
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                        rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                     maxAttempts:
                       default: 3
                       maximum: 100.0
@@ -879,38 +905,41 @@ spec:
                         window:
                           default: 1s
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 1s, such as 1s or
                               1m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('1s')
-                      required:
-                      - limit
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .limit
+                        message: 'set for example limit: 10'
+                        reason: FieldValueRequired
+                        rule: has(self.limit)
                     visibilityTimeout:
                       default: 30s
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('1s')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                     workers:
                       default: 5
                       maximum: 1000.0
@@ -1043,11 +1072,24 @@ spec:
                   rule: '!self.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
                     && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
                     == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
-            required:
-            - clusterRef
-            - keyPrefix
-            - targetRefs
             type: object
+            x-kubernetes-validations:
+            - fieldPath: .clusterRef
+              message: 'set clusterRef: {name: shop}, with the name of your RedisCluster'
+              reason: FieldValueRequired
+              rule: has(self.clusterRef)
+            - fieldPath: .keyPrefix
+              message: 'set for example keyPrefix: "catalog:"'
+              messageExpression: 'has(self.targetRefs) && size(self.targetRefs) >
+                0 ? ''set for example keyPrefix: "%s:"''.format([self.targetRefs[0].name])
+                : '''''
+              reason: FieldValueRequired
+              rule: has(self.keyPrefix)
+            - fieldPath: .targetRefs
+              message: 'set targetRefs: [{kind: Deployment, name: web}], with the
+                name of your workload'
+              reason: FieldValueRequired
+              rule: has(self.targetRefs)
           status:
             properties:
               ancestors:
@@ -1791,9 +1833,9 @@ spec:
                               send Cache-Control: public from the app instead'
                             rule: self.all(h, !h.matches('^(?i)(cookie|authorization)$'))
                         paths:
-                          description: Path patterns of the requests to cache, for
-                            example "/api/products/*". * matches any text within a
-                            segment, and ** matches any number of segments.
+                          description: Required. Path patterns of the requests to
+                            cache, for example "/api/products/*". * matches any text
+                            within a segment, and ** matches any number of segments.
                           items:
                             maxLength: 256
                             type: string
@@ -1822,9 +1864,12 @@ spec:
                             messageExpression: self.filter(h, !h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))[0]
                               + ' is not a valid header name; use a name such as Accept-Language'
                             rule: self.all(h, h.matches('^[A-Za-z0-9!#$%&*+.^_|~-]+$'))
-                      required:
-                      - paths
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .paths
+                        message: 'set for example paths: ["/products/**"]'
+                        reason: FieldValueRequired
+                        rule: has(self.paths)
                     invalidation:
                       description: 'Delete: a change deletes the cached value, and
                         the next read loads it. Update: the new value is cached. Default:
@@ -1840,10 +1885,10 @@ spec:
                         Default: no bound.'
                       properties:
                         maxConcurrent:
-                          description: Maximum number of loads that each instance
-                            runs at a time, for all keys of the cache together. Choose
-                            a number below the size of the instance's database connection
-                            pool.
+                          description: Required. Maximum number of loads that each
+                            instance runs at a time, for all keys of the cache together.
+                            Choose a number below the size of the instance's database
+                            connection pool.
                           maximum: 100000.0
                           minimum: 1.0
                           type: integer
@@ -1861,23 +1906,26 @@ spec:
                             then get a stale value if the policy allows one, or an
                             error, which is status 503 in HTTP. Default: 5s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - maxConcurrent
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .maxConcurrent
+                        message: 'set for example maxConcurrent: 10'
+                        reason: FieldValueRequired
+                        rule: has(self.maxConcurrent)
                     nearCache:
                       description: 'An in-memory cache in each process. Invalidations
                         reach it through Redis. Default: none.'
@@ -1901,38 +1949,38 @@ spec:
                             process immediately; this TTL limits staleness if such
                             a message is lost. Default: 30s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
                     negativeTtl:
                       description: 'How long the absence of a value is cached (negative
                         caching). Default: absent values are not cached.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     onRedisFailure:
                       default: {}
                       description: How the cache behaves while Redis is unreachable.
@@ -1961,20 +2009,20 @@ spec:
                             served while Redis is unreachable. Applies only to ServeStale.
                             Default: 10m.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .staleFor
@@ -2010,27 +2058,32 @@ spec:
                         for strategy RefreshAhead.
                       properties:
                         threshold:
-                          description: If a value is read when its remaining TTL is
-                            at most this threshold, the value is served and reloaded
-                            in the background. At most half of ttl, for example 5m.
+                          description: Required. If a value is read when its remaining
+                            TTL is at most this threshold, the value is served and
+                            reloaded in the background. At most half of ttl, for example
+                            5m.
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
-                      required:
-                      - threshold
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .threshold
+                        message: 'set at most half of ttl, for example threshold:
+                          1m'
+                        reason: FieldValueRequired
+                        rule: has(self.threshold)
                     staleIfError:
                       description: 'Reloads a value after freshFor, and serves the
                         stored value until ttl while the origin fails. Default: values
@@ -2046,45 +2099,48 @@ spec:
                           maxItems: 32
                           type: array
                         freshFor:
-                          description: How long a value is fresh. A later read reloads
-                            it. Must be shorter than ttl.
+                          description: Required. How long a value is fresh. A later
+                            read reloads it. Must be shorter than ttl.
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                         retryAfter:
                           default: 5s
                           description: 'How long an instance does not reload a stale
                             value after a failed load. Default: 5s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - freshFor
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .freshFor
+                        message: 'set less than ttl, for example freshFor: 1m'
+                        reason: FieldValueRequired
+                        rule: has(self.freshFor)
                     stampedeProtection:
                       default: {}
                       description: Protection against many callers loading the same
@@ -2105,20 +2161,20 @@ spec:
                           description: 'Time after which the lock of a failed loader
                             expires. Default: 10s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                         maxWait:
                           default: 2s
                           description: 'Maximum time that a caller waits for the holder
@@ -2126,19 +2182,18 @@ spec:
                             load that is not stored. Must be at most lease. Default:
                             2s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                            rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                         mode:
                           default: Lock
                           description: 'Lock: one caller loads the value while the
@@ -2159,9 +2214,12 @@ spec:
                         messageExpression: '''maxWait '' + self.maxWait + '' is longer
                           than lease '' + self.lease + ''; the lock is never held
                           that long, so set maxWait to at most '' + self.lease'
-                        rule: '!has(self.lease) || !has(self.maxWait) || !self.lease.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || !self.maxWait.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || duration(self.maxWait) <= duration(self.lease)'
+                        rule: '!has(self.lease) || !has(self.maxWait) || !self.lease.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || !self.maxWait.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || duration(self.maxWait.contains(''d'') ? ''%sh%s''.format([string(int(self.maxWait.split(''d'')[0])
+                          * 24), self.maxWait.split(''d'')[1]]) : self.maxWait) <=
+                          duration(self.lease.contains(''d'') ? ''%sh%s''.format([string(int(self.lease.split(''d'')[0])
+                          * 24), self.lease.split(''d'')[1]]) : self.lease)'
                       - fieldPath: .beta
                         message: 'beta applies only to mode Probabilistic; remove
                           beta, or set mode: Probabilistic'
@@ -2245,19 +2303,19 @@ spec:
                       description: 'Time to live (TTL) of a cached value. Default:
                         1h.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     ttlJitterPercent:
                       default: 10
                       description: 'Maximum percentage by which ttl is randomly shortened,
@@ -2301,20 +2359,20 @@ spec:
                           description: 'Maximum time that a change waits before it
                             is flushed, as long as the source keeps up. Default: 5s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                         maxAttempts:
                           default: 5
                           description: 'Number of attempts after which a change becomes
@@ -2356,9 +2414,15 @@ spec:
                     messageExpression: '''threshold '' + self.refreshAhead.threshold
                       + '' is more than half of ttl '' + self.ttl + '', so values
                       would be reloaded constantly; use at most half of ttl'''
-                    rule: '!has(self.refreshAhead) || !self.refreshAhead.threshold.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.refreshAhead.threshold)
-                      + duration(self.refreshAhead.threshold) <= duration(self.ttl)'
+                    rule: 'has(self.refreshAhead) && !has(self.refreshAhead.threshold)
+                      || (!has(self.refreshAhead) || !self.refreshAhead.threshold.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || !self.ttl.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || duration(self.refreshAhead.threshold.contains(''d'') ? ''%sh%s''.format([string(int(self.refreshAhead.threshold.split(''d'')[0])
+                      * 24), self.refreshAhead.threshold.split(''d'')[1]]) : self.refreshAhead.threshold)
+                      + duration(self.refreshAhead.threshold.contains(''d'') ? ''%sh%s''.format([string(int(self.refreshAhead.threshold.split(''d'')[0])
+                      * 24), self.refreshAhead.threshold.split(''d'')[1]]) : self.refreshAhead.threshold)
+                      <= duration(self.ttl.contains(''d'') ? ''%sh%s''.format([string(int(self.ttl.split(''d'')[0])
+                      * 24), self.ttl.split(''d'')[1]]) : self.ttl))'
                   - fieldPath: .onRedisFailure.mode
                     message: 'mode ServeStale serves values from the near cache, which
                       is not enabled; set nearCache: {enabled: true}, or mode: Bypass'
@@ -2391,9 +2455,13 @@ spec:
                   - fieldPath: .staleIfError.freshFor
                     message: staleIfError.freshFor must be shorter than ttl, which
                       also ends stale values; lower freshFor, or raise ttl
-                    rule: '!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                      || !self.ttl.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self.staleIfError.freshFor)
-                      < duration(self.ttl)'
+                    rule: 'has(self.staleIfError) && !has(self.staleIfError.freshFor)
+                      || (!has(self.staleIfError) || !self.staleIfError.freshFor.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || !self.ttl.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                      || duration(self.staleIfError.freshFor.contains(''d'') ? ''%sh%s''.format([string(int(self.staleIfError.freshFor.split(''d'')[0])
+                      * 24), self.staleIfError.freshFor.split(''d'')[1]]) : self.staleIfError.freshFor)
+                      < duration(self.ttl.contains(''d'') ? ''%sh%s''.format([string(int(self.ttl.split(''d'')[0])
+                      * 24), self.ttl.split(''d'')[1]]) : self.ttl))'
                   - fieldPath: .staleIfError
                     message: 'staleIfError does not apply to HTTP responses; remove
                       it, and send Cache-Control: stale-if-error'
@@ -2434,8 +2502,8 @@ spec:
                     digit at both ends, or the mapped name from the log of the app'''
                   rule: self.all(k, k.matches('^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'))
               clusterRef:
-                description: The RedisCluster that stores the data. Each cache, lock
-                  and queue can override this reference.
+                description: Required. The RedisCluster that stores the data. Each
+                  cache, lock and queue can override this reference.
                 properties:
                   kind:
                     description: 'RedisCluster: a Redis that the operator manages.
@@ -2469,12 +2537,12 @@ spec:
                 - name
                 type: object
               keyPrefix:
-                description: 'Prefix of every Redis key of this policy, for example
-                  "catalog:". It must not overlap the prefix of another policy on
-                  the same RedisCluster. It can contain only letters, digits and .
-                  _ - / : and must end with a colon. A policy without caches, locks
-                  and queues gives its workloads credentials for this prefix, which
-                  any Redis client can use.'
+                description: 'Required. Prefix of every Redis key of this policy,
+                  for example "catalog:". It must not overlap the prefix of another
+                  policy on the same RedisCluster. It can contain only letters, digits
+                  and . _ - / : and must end with a colon. A policy without caches,
+                  locks and queues gives its workloads credentials for this prefix,
+                  which any Redis client can use.'
                 maxLength: 64
                 minLength: 2
                 type: string
@@ -2539,35 +2607,34 @@ spec:
                       description: 'Time after which the lock expires if its owner
                         fails without releasing it. At least 100ms. Default: 10s.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('100ms')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                     maxWait:
                       default: 0s
                       description: 'Maximum time that a caller waits for the lock.
                         With 0s, the caller does not wait. Default: 0s.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                        rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                     minReplicasAcked:
                       default: 0
                       description: 'Number of replicas that must acknowledge the lock
@@ -2615,48 +2682,51 @@ spec:
                             delay is random, between half of this value and the full
                             value. Default: 2s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                         max:
                           default: 1m
                           description: 'Maximum delay. Must be at least initial. Default:
                             1m.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) > duration('0s')
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .max
                         message: initial must be at most max
                         messageExpression: '''initial '' + self.initial + '' is longer
                           than max '' + self.max + ''; set max to at least '' + self.initial'
-                        rule: '!has(self.initial) || !has(self.max) || !self.initial.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || !self.max.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                          || duration(self.initial) <= duration(self.max)'
+                        rule: '!has(self.initial) || !has(self.max) || !self.initial.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || !self.max.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          || duration(self.initial.contains(''d'') ? ''%sh%s''.format([string(int(self.initial.split(''d'')[0])
+                          * 24), self.initial.split(''d'')[1]]) : self.initial) <=
+                          duration(self.max.contains(''d'') ? ''%sh%s''.format([string(int(self.max.split(''d'')[0])
+                          * 24), self.max.split(''d'')[1]]) : self.max)'
                     clusterRef:
                       description: 'The RedisCluster that stores this queue. Default:
                         the policy''s clusterRef.'
@@ -2699,17 +2769,16 @@ spec:
                         this time, a job with the same ID is not added again. With
                         0s, completed jobs are not remembered. Default: 1h.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                        rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
                     maxAttempts:
                       default: 3
                       description: 'Number of attempts after which a failing job becomes
@@ -2735,8 +2804,8 @@ spec:
                         at least one job. Default: no limit.'
                       properties:
                         limit:
-                          description: Number of jobs that may begin per window. To
-                            start no jobs, pause the queue.
+                          description: Required. Number of jobs that may begin per
+                            window. To start no jobs, pause the queue.
                           maximum: 1000000.0
                           minimum: 1.0
                           type: integer
@@ -2745,41 +2814,44 @@ spec:
                           description: 'The period over which the starts are spread.
                             At least 1s. Default: 1s.'
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 1s, such as 1s or
                               1m
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('1s')
-                      required:
-                      - limit
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .limit
+                        message: 'set for example limit: 10'
+                        reason: FieldValueRequired
+                        rule: has(self.limit)
                     visibilityTimeout:
                       default: 30s
                       description: 'Time without a heartbeat from a worker after which
                         its job is given to another worker. A job that takes longer
                         must report progress. At least 1s. Default: 30s.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('1s')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                     workers:
                       default: 5
                       description: 'Number of jobs that each worker process runs concurrently.
@@ -2814,8 +2886,8 @@ spec:
                   onlyCopy keep running. Default: false.'
                 type: boolean
               targetRefs:
-                description: The workloads that the policy applies to, in the namespace
-                  of the policy.
+                description: Required. The workloads that the policy applies to, in
+                  the namespace of the policy.
                 items:
                   properties:
                     group:
@@ -2945,11 +3017,24 @@ spec:
                   rule: '!self.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
                     && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
                     == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
-            required:
-            - clusterRef
-            - keyPrefix
-            - targetRefs
             type: object
+            x-kubernetes-validations:
+            - fieldPath: .clusterRef
+              message: 'set clusterRef: {name: shop}, with the name of your RedisCluster'
+              reason: FieldValueRequired
+              rule: has(self.clusterRef)
+            - fieldPath: .keyPrefix
+              message: 'set for example keyPrefix: "catalog:"'
+              messageExpression: 'has(self.targetRefs) && size(self.targetRefs) >
+                0 ? ''set for example keyPrefix: "%s:"''.format([self.targetRefs[0].name])
+                : '''''
+              reason: FieldValueRequired
+              rule: has(self.keyPrefix)
+            - fieldPath: .targetRefs
+              message: 'set targetRefs: [{kind: Deployment, name: web}], with the
+                name of your workload'
+              reason: FieldValueRequired
+              rule: has(self.targetRefs)
           status:
             description: The state of the CachePolicy, as last observed by the operator.
             properties:

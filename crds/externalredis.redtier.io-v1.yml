@@ -275,25 +275,32 @@ spec:
                     - name
                     type: object
                 type: object
-            required:
-            - endpoints
-            - mode
             type: object
             x-kubernetes-validations:
+            - fieldPath: .endpoints
+              message: 'set for example endpoints: [{host: redis.example.com}]'
+              reason: FieldValueRequired
+              rule: has(self.endpoints)
+            - fieldPath: .mode
+              message: 'set mode: Standalone for a single address, or else Sentinel
+                or Cluster'
+              reason: FieldValueRequired
+              rule: has(self.mode)
             - fieldPath: .endpoints
               message: 'Standalone mode takes one endpoint, the primary; remove the
                 other endpoints, or set the mode that the server uses: Sentinel or
                 Cluster'
-              rule: self.mode != 'Standalone' || size(self.endpoints) == 1
+              rule: '!has(self.mode) || !has(self.endpoints) || (self.mode != ''Standalone''
+                || size(self.endpoints) == 1)'
             - fieldPath: .sentinel
               message: 'Sentinel mode requires the name under which the sentinels
                 monitor the primary; set sentinel: {primaryName: mymaster}'
               reason: FieldValueRequired
-              rule: self.mode != 'Sentinel' || has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Sentinel'' || has(self.sentinel))'
             - fieldPath: .sentinel
               message: 'sentinel applies only to Sentinel mode; remove it, or set
                 mode: Sentinel and list the sentinels'' addresses in endpoints'
-              rule: self.mode == 'Sentinel' || !has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode == ''Sentinel'' || !has(self.sentinel))'
           status:
             properties:
               appendOnly:
@@ -645,9 +652,9 @@ spec:
                     type: boolean
                 type: object
               endpoints:
-                description: Addresses of the primary, of the sentinels, or of some
-                  nodes of the Redis Cluster. The apps must be able to reach these
-                  addresses.
+                description: Required. Addresses of the primary, of the sentinels,
+                  or of some nodes of the Redis Cluster. The apps must be able to
+                  reach these addresses.
                 items:
                   properties:
                     host:
@@ -685,9 +692,9 @@ spec:
                     type: integer
                 type: object
               mode:
-                description: 'Standalone: one address for writes, with or without
-                  replicas. Sentinel: the endpoints are sentinels, which report the
-                  primary. Cluster: a Redis Cluster, whose other nodes are discovered
+                description: 'Required. Standalone: one address for writes, with or
+                  without replicas. Sentinel: the endpoints are sentinels, which report
+                  the primary. Cluster: a Redis Cluster, whose other nodes are discovered
                   from the endpoints.'
                 enum:
                 - Cluster
@@ -798,25 +805,32 @@ spec:
                     - name
                     type: object
                 type: object
-            required:
-            - endpoints
-            - mode
             type: object
             x-kubernetes-validations:
+            - fieldPath: .endpoints
+              message: 'set for example endpoints: [{host: redis.example.com}]'
+              reason: FieldValueRequired
+              rule: has(self.endpoints)
+            - fieldPath: .mode
+              message: 'set mode: Standalone for a single address, or else Sentinel
+                or Cluster'
+              reason: FieldValueRequired
+              rule: has(self.mode)
             - fieldPath: .endpoints
               message: 'Standalone mode takes one endpoint, the primary; remove the
                 other endpoints, or set the mode that the server uses: Sentinel or
                 Cluster'
-              rule: self.mode != 'Standalone' || size(self.endpoints) == 1
+              rule: '!has(self.mode) || !has(self.endpoints) || (self.mode != ''Standalone''
+                || size(self.endpoints) == 1)'
             - fieldPath: .sentinel
               message: 'Sentinel mode requires the name under which the sentinels
                 monitor the primary; set sentinel: {primaryName: mymaster}'
               reason: FieldValueRequired
-              rule: self.mode != 'Sentinel' || has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Sentinel'' || has(self.sentinel))'
             - fieldPath: .sentinel
               message: 'sentinel applies only to Sentinel mode; remove it, or set
                 mode: Sentinel and list the sentinels'' addresses in endpoints'
-              rule: self.mode == 'Sentinel' || !has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode == ''Sentinel'' || !has(self.sentinel))'
           status:
             description: The state of the external Redis, as last observed by the
               operator.

@@ -271,10 +271,14 @@ spec:
                           - message: jwksUrl must be a URL, for example https://login.example.com/.well-known/jwks.json
                             rule: self.startsWith('https://') || self.startsWith('http://')
                       required:
-                      - audiences
                       - issuer
                       type: object
                       x-kubernetes-validations:
+                      - fieldPath: .audiences
+                        message: 'set the values of the claim aud, for example audiences:
+                          [shop]'
+                        reason: FieldValueRequired
+                        rule: has(self.audiences)
                       - message: 'set exactly one source of public keys: jwksUrl or
                           jwksSecretRef'
                         rule: has(self.jwksUrl) != has(self.jwksSecretRef)
@@ -298,6 +302,7 @@ spec:
                 additionalProperties:
                   properties:
                     algorithm:
+                      default: SlidingWindowCounter
                       enum:
                       - CalendarWindow
                       - Concurrency
@@ -319,9 +324,12 @@ spec:
                           maxLength: 64
                           minLength: 1
                           type: string
-                      required:
-                      - period
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .period
+                        message: 'set period: Day or period: Month'
+                        reason: FieldValueRequired
+                        rule: has(self.period)
                     cost:
                       default: 1
                       maximum: 1000000.0
@@ -382,18 +390,18 @@ spec:
                       type: array
                     lease:
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('3s')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''3s'')'
                     overrides:
                       items:
                         properties:
@@ -489,28 +497,31 @@ spec:
                           type: integer
                         window:
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - limit
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .limit
+                        message: 'set for example limit: 100'
+                        reason: FieldValueRequired
+                        rule: has(self.limit)
+                      - fieldPath: .limit
                         message: 'limit 0 rejects all requests; remove burst and queueSize,
                           or set limit: 1 or more'
-                        rule: self.limit > 0 || (!has(self.burst) && !has(self.queueSize))
+                        rule: '!has(self.limit) || (self.limit > 0 || (!has(self.burst)
+                          && !has(self.queueSize)))'
                     reservation:
                       properties:
                         percent:
@@ -656,24 +667,31 @@ spec:
                           || has(self.notPaths) || has(self.methods) || has(self.headers)
                           || has(self.clientCidrs) || has(self.notClientCidrs) ||
                           has(self.claims) || has(self.authenticated) || has(self.statuses))'
-                  required:
-                  - algorithm
-                  - key
-                  - rate
                   type: object
                   x-kubernetes-validations:
+                  - fieldPath: .key
+                    message: 'set key: [{from: ClientIp}], or for example key: [{from:
+                      Header, name: X-User-Id}]'
+                    reason: FieldValueRequired
+                    rule: has(self.key)
+                  - fieldPath: .rate
+                    message: 'set for example rate: {limit: 100, window: 1m}'
+                    reason: FieldValueRequired
+                    rule: has(self.rate)
                   - fieldPath: .rate.burst
                     message: 'burst applies only to TokenBucket; remove burst, or
                       set algorithm: TokenBucket'
                     messageExpression: '''burst applies only to TokenBucket; remove
                       burst, or set algorithm: TokenBucket instead of '' + self.algorithm'
-                    rule: self.algorithm == 'TokenBucket' || !has(self.rate.burst)
+                    rule: '!has(self.rate) || (self.algorithm == ''TokenBucket'' ||
+                      !has(self.rate.burst))'
                   - fieldPath: .rate.queueSize
                     message: 'queueSize applies only to LeakyBucket; remove queueSize,
                       or set algorithm: LeakyBucket'
                     messageExpression: '''queueSize applies only to LeakyBucket; remove
                       queueSize, or set algorithm: LeakyBucket instead of '' + self.algorithm'
-                    rule: self.algorithm == 'LeakyBucket' || !has(self.rate.queueSize)
+                    rule: '!has(self.rate) || (self.algorithm == ''LeakyBucket'' ||
+                      !has(self.rate.queueSize))'
                   - fieldPath: .rate.limit
                     message: 'SlidingWindowLog stores 27 bytes per request; use a
                       limit of at most 100000 (2700 kB per key), or set algorithm:
@@ -682,8 +700,8 @@ spec:
                       up to %d kB per key; use a limit of at most 100000, or set algorithm:
                       SlidingWindowCounter''.format([(self.rate.limit * 27 + 999)
                       / 1000])'
-                    rule: self.algorithm != 'SlidingWindowLog' || self.rate.limit
-                      <= 100000
+                    rule: '!has(self.rate) || !has(self.rate.limit) || (self.algorithm
+                      != ''SlidingWindowLog'' || self.rate.limit <= 100000)'
                   - fieldPath: .cost
                     message: a request with this cost can never be allowed; use at
                       most rate.burst, or rate.queueSize + 1, or rate.limit if neither
@@ -696,24 +714,27 @@ spec:
                       self.rate.burst]) : ''a request of cost %d can never be allowed;
                       use a cost of at most %d, or raise rate.limit''.format([self.cost,
                       self.rate.limit])'
-                    rule: '!has(self.cost) || self.rate.limit < 1 || self.cost <=
-                      (has(self.rate.queueSize) ? self.rate.queueSize + 1 : has(self.rate.burst)
-                      ? self.rate.burst : self.rate.limit)'
+                    rule: '!has(self.rate) || !has(self.rate.limit) || (!has(self.cost)
+                      || self.rate.limit < 1 || self.cost <= (has(self.rate.queueSize)
+                      ? self.rate.queueSize + 1 : has(self.rate.burst) ? self.rate.burst
+                      : self.rate.limit))'
                   - fieldPath: .key
                     message: 'from: PathTemplate requires patterns in when.paths;
                       set them, for example when: {paths: ["/users/{id}"]}'
-                    rule: '!self.key.exists(k, k.from == ''PathTemplate'') || (has(self.when)
-                      && has(self.when.paths))'
+                    rule: '!has(self.key) || (!self.key.exists(k, k.from == ''PathTemplate'')
+                      || (has(self.when) && has(self.when.paths)))'
                   - fieldPath: .rate.window
                     message: 'this algorithm requires a window; set it, for example
-                      window: 1m'
-                    rule: has(self.rate.window) || self.algorithm == 'CalendarWindow'
-                      || self.algorithm == 'Concurrency'
+                      window: 1m, or set algorithm: Concurrency to limit requests
+                      in flight'
+                    rule: '!has(self.rate) || (has(self.rate.window) || self.algorithm
+                      in [''CalendarWindow'', ''Concurrency''] || has(self.calendar)
+                      || has(self.lease))'
                   - fieldPath: .rate.window
                     message: CalendarWindow and Concurrency have no window; remove
                       it
-                    rule: '!has(self.rate.window) || !(self.algorithm == ''CalendarWindow''
-                      || self.algorithm == ''Concurrency'')'
+                    rule: '!has(self.rate) || (!has(self.rate.window) || !(self.algorithm
+                      == ''CalendarWindow'' || self.algorithm == ''Concurrency''))'
                   - fieldPath: .calendar
                     message: 'calendar and algorithm: CalendarWindow belong together;
                       set both, for example with calendar: {period: Month}'
@@ -730,13 +751,14 @@ spec:
                   - fieldPath: .responseCost
                     message: 'responseCost does not apply to Concurrency or to a queue;
                       remove it, or set algorithm: TokenBucket'
-                    rule: '!has(self.responseCost) || (self.algorithm != ''Concurrency''
-                      && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.responseCost) || (self.algorithm
+                      != ''Concurrency'' && !has(self.rate.queueSize)))'
                   - fieldPath: .reservation
                     message: 'reservation does not apply to SlidingWindowLog, Concurrency
                       or a queue; remove it, or set algorithm: TokenBucket'
-                    rule: '!has(self.reservation) || (self.algorithm != ''SlidingWindowLog''
-                      && self.algorithm != ''Concurrency'' && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.reservation) || (self.algorithm
+                      != ''SlidingWindowLog'' && self.algorithm != ''Concurrency''
+                      && !has(self.rate.queueSize)))'
                   - fieldPath: .reservation
                     message: reservation cannot be combined with responseCost; remove
                       one of them
@@ -744,8 +766,8 @@ spec:
                   - fieldPath: .when.statuses
                     message: 'Concurrency and queues cannot refund a request; remove
                       statuses, or set algorithm: SlidingWindowLog'
-                    rule: '!has(self.when) || !has(self.when.statuses) || (self.algorithm
-                      != ''Concurrency'' && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.when) || !has(self.when.statuses)
+                      || (self.algorithm != ''Concurrency'' && !has(self.rate.queueSize)))'
                   - fieldPath: .when.statuses
                     message: statuses cannot be combined with reservation or responseCost;
                       remove one of them
@@ -879,28 +901,38 @@ spec:
                 - kind
                 - name
                 x-kubernetes-list-type: map
-            required:
-            - clusterRef
-            - limits
-            - targetRefs
             type: object
             x-kubernetes-validations:
+            - fieldPath: .clusterRef
+              message: 'set clusterRef: {name: shop}, with the name of your RedisCluster'
+              reason: FieldValueRequired
+              rule: has(self.clusterRef)
+            - fieldPath: .limits
+              message: 'set for example limits: {per-ip: {rate: {limit: 100, window:
+                1m}, key: [{from: ClientIp}]}}'
+              reason: FieldValueRequired
+              rule: has(self.limits)
+            - fieldPath: .targetRefs
+              message: 'set targetRefs: [{kind: Deployment, name: web}], with the
+                name of your workload'
+              reason: FieldValueRequired
+              rule: has(self.targetRefs)
             - fieldPath: .gateway
               message: 'a policy that targets a route must name the gateway that may
                 call the rate limit service; set for example gateway: {pods: [{namespace:
                 traefik}]}'
               reason: FieldValueRequired
-              rule: has(self.gateway) || !has(self.targetRefs) || !self.targetRefs.exists(t,
-                (!has(t.selector) && ((t.group == 'gateway.networking.k8s.io' && t.kind
-                in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (t.group == 'networking.k8s.io'
-                && t.kind == 'Ingress'))))
+              rule: '!has(self.targetRefs) || (has(self.gateway) || !has(self.targetRefs)
+                || !self.targetRefs.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
+                && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                == ''networking.k8s.io'' && t.kind == ''Ingress'')))))'
             - fieldPath: .gateway
               message: gateway applies only to routes; remove gateway, or add an HTTPRoute,
                 GRPCRoute, Gateway or Ingress without a selector to targetRefs
-              rule: '!has(self.gateway) || !has(self.targetRefs) || self.targetRefs.exists(t,
-                (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io'' &&
-                t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
-                == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
+              rule: '!has(self.targetRefs) || (!has(self.gateway) || !has(self.targetRefs)
+                || self.targetRefs.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
+                && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                == ''networking.k8s.io'' && t.kind == ''Ingress'')))))'
           status:
             properties:
               ancestors:
@@ -1494,7 +1526,7 @@ spec:
             description: The desired state of the RateLimitPolicy.
             properties:
               clusterRef:
-                description: The RedisCluster that stores the counters.
+                description: Required. The RedisCluster that stores the counters.
                 properties:
                   kind:
                     description: 'RedisCluster: a Redis that the operator manages.
@@ -1727,9 +1759,9 @@ spec:
                     items:
                       properties:
                         audiences:
-                          description: The values that identify your API. The claim
-                            aud must contain one of them. If a token has no aud, its
-                            claim client_id must be one of them.
+                          description: Required. The values that identify your API.
+                            The claim aud must contain one of them. If a token has
+                            no aud, its claim client_id must be one of them.
                           items:
                             maxLength: 512
                             minLength: 1
@@ -1784,10 +1816,14 @@ spec:
                           - message: jwksUrl must be a URL, for example https://login.example.com/.well-known/jwks.json
                             rule: self.startsWith('https://') || self.startsWith('http://')
                       required:
-                      - audiences
                       - issuer
                       type: object
                       x-kubernetes-validations:
+                      - fieldPath: .audiences
+                        message: 'set the values of the claim aud, for example audiences:
+                          [shop]'
+                        reason: FieldValueRequired
+                        rule: has(self.audiences)
                       - message: 'set exactly one source of public keys: jwksUrl or
                           jwksSecretRef'
                         rule: has(self.jwksUrl) != has(self.jwksSecretRef)
@@ -1816,6 +1852,7 @@ spec:
                 additionalProperties:
                   properties:
                     algorithm:
+                      default: SlidingWindowCounter
                       description: 'FixedWindow: one counter per window, which starts
                         with the first request. SlidingWindowLog: exact for any interval,
                         and stores every request. SlidingWindowCounter: nearly exact,
@@ -1824,7 +1861,7 @@ spec:
                         drains at a constant rate; with queueSize, requests wait for
                         their turn. CalendarWindow: a quota for each day or month
                         of calendar. Concurrency: a maximum number of requests in
-                        flight, across all instances.'
+                        flight, across all instances. Default: SlidingWindowCounter.'
                       enum:
                       - CalendarWindow
                       - Concurrency
@@ -1838,9 +1875,9 @@ spec:
                       description: The periods of the quota. Required for CalendarWindow.
                       properties:
                         period:
-                          description: 'Day: the quota starts again at midnight. Month:
-                            the quota starts again at midnight on the first day of
-                            each month.'
+                          description: 'Required. Day: the quota starts again at midnight.
+                            Month: the quota starts again at midnight on the first
+                            day of each month.'
                           enum:
                           - Day
                           - Month
@@ -1852,9 +1889,12 @@ spec:
                           maxLength: 64
                           minLength: 1
                           type: string
-                      required:
-                      - period
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .period
+                        message: 'set period: Day or period: Month'
+                        reason: FieldValueRequired
+                        rule: has(self.period)
                     cost:
                       default: 1
                       description: 'How much of the limit one request consumes. With
@@ -1863,9 +1903,9 @@ spec:
                       minimum: 1.0
                       type: integer
                     key:
-                      description: The parts of the rate limit key, for example the
-                        header X-User-Id. Each distinct combination of values has
-                        its own counter.
+                      description: Required. The parts of the rate limit key, for
+                        example the header X-User-Id. Each distinct combination of
+                        values has its own counter.
                       items:
                         properties:
                           from:
@@ -1940,18 +1980,18 @@ spec:
                         so this is the time after which the permits of a killed pod
                         return. At least 3s. Default: 15s.'
                       maxLength: 28
-                      pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
-                        messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                          are not a unit; use %dh''.format([int(self.replace(''d'',
-                          '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                          >= duration('3s')
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''3s'')'
                     overrides:
                       description: A plan or a rate for named subjects, at most 10000
                         in total. An override takes precedence over the plan of a
@@ -2070,7 +2110,8 @@ spec:
                         rule: '!has(self.from) || self.from != ''Header'' || !has(self.name)
                           || self.name.matches(''^[A-Za-z0-9!#$%&*+.^_|~-]+$'')'
                     rate:
-                      description: The number of requests allowed per time window.
+                      description: Required. The number of requests allowed per time
+                        window.
                       properties:
                         burst:
                           description: 'Size of the bucket, that is, the number of
@@ -2080,9 +2121,10 @@ spec:
                           minimum: 1.0
                           type: integer
                         limit:
-                          description: Number of requests (the sum of their costs)
-                            allowed per window, per calendar period, or in flight.
-                            With 0, all requests that match when are always rejected.
+                          description: Required. Number of requests (the sum of their
+                            costs) allowed per window, per calendar period, or in
+                            flight. With 0, all requests that match when are always
+                            rejected.
                           maximum: 1.0E9
                           minimum: 0.0
                           type: integer
@@ -2100,28 +2142,31 @@ spec:
                             Required, except for CalendarWindow and Concurrency, which
                             have no window.
                           maxLength: 28
-                          pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                          pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                           type: string
                           x-kubernetes-validations:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
-                            messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ?
-                              ''days are not a unit; use %dh''.format([int(self.replace(''d'',
-                              '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'')
+                            messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
                               has at most five digits; use %dh''.format([duration(self).getHours()])'
-                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') &&
-                              duration(self) >= duration('100ms')
-                      required:
-                      - limit
+                            rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                              && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                              * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')'
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .limit
+                        message: 'set for example limit: 100'
+                        reason: FieldValueRequired
+                        rule: has(self.limit)
+                      - fieldPath: .limit
                         message: 'limit 0 rejects all requests; remove burst and queueSize,
                           or set limit: 1 or more'
-                        rule: self.limit > 0 || (!has(self.burst) && !has(self.queueSize))
+                        rule: '!has(self.limit) || (self.limit > 0 || (!has(self.burst)
+                          && !has(self.queueSize)))'
                     reservation:
                       description: 'Lets each instance reserve batches of tokens for
                         busy subjects, and decide without a round trip to Redis. The
@@ -2330,24 +2375,31 @@ spec:
                           || has(self.notPaths) || has(self.methods) || has(self.headers)
                           || has(self.clientCidrs) || has(self.notClientCidrs) ||
                           has(self.claims) || has(self.authenticated) || has(self.statuses))'
-                  required:
-                  - algorithm
-                  - key
-                  - rate
                   type: object
                   x-kubernetes-validations:
+                  - fieldPath: .key
+                    message: 'set key: [{from: ClientIp}], or for example key: [{from:
+                      Header, name: X-User-Id}]'
+                    reason: FieldValueRequired
+                    rule: has(self.key)
+                  - fieldPath: .rate
+                    message: 'set for example rate: {limit: 100, window: 1m}'
+                    reason: FieldValueRequired
+                    rule: has(self.rate)
                   - fieldPath: .rate.burst
                     message: 'burst applies only to TokenBucket; remove burst, or
                       set algorithm: TokenBucket'
                     messageExpression: '''burst applies only to TokenBucket; remove
                       burst, or set algorithm: TokenBucket instead of '' + self.algorithm'
-                    rule: self.algorithm == 'TokenBucket' || !has(self.rate.burst)
+                    rule: '!has(self.rate) || (self.algorithm == ''TokenBucket'' ||
+                      !has(self.rate.burst))'
                   - fieldPath: .rate.queueSize
                     message: 'queueSize applies only to LeakyBucket; remove queueSize,
                       or set algorithm: LeakyBucket'
                     messageExpression: '''queueSize applies only to LeakyBucket; remove
                       queueSize, or set algorithm: LeakyBucket instead of '' + self.algorithm'
-                    rule: self.algorithm == 'LeakyBucket' || !has(self.rate.queueSize)
+                    rule: '!has(self.rate) || (self.algorithm == ''LeakyBucket'' ||
+                      !has(self.rate.queueSize))'
                   - fieldPath: .rate.limit
                     message: 'SlidingWindowLog stores 27 bytes per request; use a
                       limit of at most 100000 (2700 kB per key), or set algorithm:
@@ -2356,8 +2408,8 @@ spec:
                       up to %d kB per key; use a limit of at most 100000, or set algorithm:
                       SlidingWindowCounter''.format([(self.rate.limit * 27 + 999)
                       / 1000])'
-                    rule: self.algorithm != 'SlidingWindowLog' || self.rate.limit
-                      <= 100000
+                    rule: '!has(self.rate) || !has(self.rate.limit) || (self.algorithm
+                      != ''SlidingWindowLog'' || self.rate.limit <= 100000)'
                   - fieldPath: .cost
                     message: a request with this cost can never be allowed; use at
                       most rate.burst, or rate.queueSize + 1, or rate.limit if neither
@@ -2370,24 +2422,27 @@ spec:
                       self.rate.burst]) : ''a request of cost %d can never be allowed;
                       use a cost of at most %d, or raise rate.limit''.format([self.cost,
                       self.rate.limit])'
-                    rule: '!has(self.cost) || self.rate.limit < 1 || self.cost <=
-                      (has(self.rate.queueSize) ? self.rate.queueSize + 1 : has(self.rate.burst)
-                      ? self.rate.burst : self.rate.limit)'
+                    rule: '!has(self.rate) || !has(self.rate.limit) || (!has(self.cost)
+                      || self.rate.limit < 1 || self.cost <= (has(self.rate.queueSize)
+                      ? self.rate.queueSize + 1 : has(self.rate.burst) ? self.rate.burst
+                      : self.rate.limit))'
                   - fieldPath: .key
                     message: 'from: PathTemplate requires patterns in when.paths;
                       set them, for example when: {paths: ["/users/{id}"]}'
-                    rule: '!self.key.exists(k, k.from == ''PathTemplate'') || (has(self.when)
-                      && has(self.when.paths))'
+                    rule: '!has(self.key) || (!self.key.exists(k, k.from == ''PathTemplate'')
+                      || (has(self.when) && has(self.when.paths)))'
                   - fieldPath: .rate.window
                     message: 'this algorithm requires a window; set it, for example
-                      window: 1m'
-                    rule: has(self.rate.window) || self.algorithm == 'CalendarWindow'
-                      || self.algorithm == 'Concurrency'
+                      window: 1m, or set algorithm: Concurrency to limit requests
+                      in flight'
+                    rule: '!has(self.rate) || (has(self.rate.window) || self.algorithm
+                      in [''CalendarWindow'', ''Concurrency''] || has(self.calendar)
+                      || has(self.lease))'
                   - fieldPath: .rate.window
                     message: CalendarWindow and Concurrency have no window; remove
                       it
-                    rule: '!has(self.rate.window) || !(self.algorithm == ''CalendarWindow''
-                      || self.algorithm == ''Concurrency'')'
+                    rule: '!has(self.rate) || (!has(self.rate.window) || !(self.algorithm
+                      == ''CalendarWindow'' || self.algorithm == ''Concurrency''))'
                   - fieldPath: .calendar
                     message: 'calendar and algorithm: CalendarWindow belong together;
                       set both, for example with calendar: {period: Month}'
@@ -2404,13 +2459,14 @@ spec:
                   - fieldPath: .responseCost
                     message: 'responseCost does not apply to Concurrency or to a queue;
                       remove it, or set algorithm: TokenBucket'
-                    rule: '!has(self.responseCost) || (self.algorithm != ''Concurrency''
-                      && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.responseCost) || (self.algorithm
+                      != ''Concurrency'' && !has(self.rate.queueSize)))'
                   - fieldPath: .reservation
                     message: 'reservation does not apply to SlidingWindowLog, Concurrency
                       or a queue; remove it, or set algorithm: TokenBucket'
-                    rule: '!has(self.reservation) || (self.algorithm != ''SlidingWindowLog''
-                      && self.algorithm != ''Concurrency'' && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.reservation) || (self.algorithm
+                      != ''SlidingWindowLog'' && self.algorithm != ''Concurrency''
+                      && !has(self.rate.queueSize)))'
                   - fieldPath: .reservation
                     message: reservation cannot be combined with responseCost; remove
                       one of them
@@ -2418,14 +2474,14 @@ spec:
                   - fieldPath: .when.statuses
                     message: 'Concurrency and queues cannot refund a request; remove
                       statuses, or set algorithm: SlidingWindowLog'
-                    rule: '!has(self.when) || !has(self.when.statuses) || (self.algorithm
-                      != ''Concurrency'' && !has(self.rate.queueSize))'
+                    rule: '!has(self.rate) || (!has(self.when) || !has(self.when.statuses)
+                      || (self.algorithm != ''Concurrency'' && !has(self.rate.queueSize)))'
                   - fieldPath: .when.statuses
                     message: statuses cannot be combined with reservation or responseCost;
                       remove one of them
                     rule: '!has(self.when) || !has(self.when.statuses) || !(has(self.reservation)
                       || has(self.responseCost))'
-                description: Limits by name.
+                description: Required. Limits by name.
                 maxProperties: 64
                 minProperties: 1
                 type: object
@@ -2458,8 +2514,8 @@ spec:
                   in Shadow mode. Default: false.'
                 type: boolean
               targetRefs:
-                description: The workloads and routes that the policy applies to,
-                  in the namespace of the policy.
+                description: Required. The workloads and routes that the policy applies
+                  to, in the namespace of the policy.
                 items:
                   properties:
                     group:
@@ -2583,28 +2639,38 @@ spec:
                 - kind
                 - name
                 x-kubernetes-list-type: map
-            required:
-            - clusterRef
-            - limits
-            - targetRefs
             type: object
             x-kubernetes-validations:
+            - fieldPath: .clusterRef
+              message: 'set clusterRef: {name: shop}, with the name of your RedisCluster'
+              reason: FieldValueRequired
+              rule: has(self.clusterRef)
+            - fieldPath: .limits
+              message: 'set for example limits: {per-ip: {rate: {limit: 100, window:
+                1m}, key: [{from: ClientIp}]}}'
+              reason: FieldValueRequired
+              rule: has(self.limits)
+            - fieldPath: .targetRefs
+              message: 'set targetRefs: [{kind: Deployment, name: web}], with the
+                name of your workload'
+              reason: FieldValueRequired
+              rule: has(self.targetRefs)
             - fieldPath: .gateway
               message: 'a policy that targets a route must name the gateway that may
                 call the rate limit service; set for example gateway: {pods: [{namespace:
                 traefik}]}'
               reason: FieldValueRequired
-              rule: has(self.gateway) || !has(self.targetRefs) || !self.targetRefs.exists(t,
-                (!has(t.selector) && ((t.group == 'gateway.networking.k8s.io' && t.kind
-                in ['HTTPRoute', 'GRPCRoute', 'Gateway']) || (t.group == 'networking.k8s.io'
-                && t.kind == 'Ingress'))))
+              rule: '!has(self.targetRefs) || (has(self.gateway) || !has(self.targetRefs)
+                || !self.targetRefs.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
+                && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                == ''networking.k8s.io'' && t.kind == ''Ingress'')))))'
             - fieldPath: .gateway
               message: gateway applies only to routes; remove gateway, or add an HTTPRoute,
                 GRPCRoute, Gateway or Ingress without a selector to targetRefs
-              rule: '!has(self.gateway) || !has(self.targetRefs) || self.targetRefs.exists(t,
-                (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io'' &&
-                t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
-                == ''networking.k8s.io'' && t.kind == ''Ingress''))))'
+              rule: '!has(self.targetRefs) || (!has(self.gateway) || !has(self.targetRefs)
+                || self.targetRefs.exists(t, (!has(t.selector) && ((t.group == ''gateway.networking.k8s.io''
+                && t.kind in [''HTTPRoute'', ''GRPCRoute'', ''Gateway'']) || (t.group
+                == ''networking.k8s.io'' && t.kind == ''Ingress'')))))'
           status:
             description: The state of the RateLimitPolicy, as last observed by the
               operator.

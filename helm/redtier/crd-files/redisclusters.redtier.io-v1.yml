@@ -170,45 +170,51 @@ spec:
                         type: boolean
                       every:
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
-                        - message: use a duration from 1h to 8760h (a year), such
-                            as 720h
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        - message: use a duration from 1h to 365d, such as 30d
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            >= duration('1h') && duration(self) <= duration('8760h')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) >= duration(''1h'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) <= duration(''8760h'')'
                       overlap:
                         default: 1h
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
                         - message: use a duration from 5m (the time for all pods to
-                            receive the new password) to 720h, such as 1h
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            receive the new password) to 30d, such as 1h
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            >= duration('5m') && duration(self) <= duration('720h')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) >= duration(''5m'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) <= duration(''720h'')'
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .every
                       message: 'every must be longer than overlap; set for example
-                        every: 720h and overlap: 1h'
-                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                        || !self.overlap.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                        || duration(self.every) > duration(self.overlap)'
+                        every: 30d and overlap: 1h'
+                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        || !self.overlap.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        || duration(self.every.contains(''d'') ? ''%sh%s''.format([string(int(self.every.split(''d'')[0])
+                        * 24), self.every.split(''d'')[1]]) : self.every) > duration(self.overlap.contains(''d'')
+                        ? ''%sh%s''.format([string(int(self.overlap.split(''d'')[0])
+                        * 24), self.overlap.split(''d'')[1]]) : self.overlap)'
                   users:
                     items:
                       properties:
@@ -293,10 +299,18 @@ spec:
                           - name
                           type: object
                       required:
-                      - commands
                       - name
-                      - passwordSecretRef
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .commands
+                        message: 'set for example commands: ["+@read", "+@write"]'
+                        reason: FieldValueRequired
+                        rule: has(self.commands)
+                      - fieldPath: .passwordSecretRef
+                        message: 'set passwordSecretRef: {name: app-password}, with
+                          the name of your Secret'
+                        reason: FieldValueRequired
+                        rule: has(self.passwordSecretRef)
                     maxItems: 64
                     type: array
                     x-kubernetes-list-map-keys:
@@ -326,19 +340,21 @@ spec:
                   after:
                     default: 1m
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 1m; with a
                         shorter time, an ordinary pod restart can lose data
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                   enabled:
                     default: true
                     type: boolean
@@ -381,33 +397,37 @@ spec:
                   scaleInCooldown:
                     default: 300s
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                   scaleOutCooldown:
                     default: 60s
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                 type: object
                 x-kubernetes-validations:
                 - message: 'autoscaling requires a maximum; set maxShards or maxReplicas,
@@ -586,20 +606,20 @@ spec:
                           rule: self <= 1000 || self == 1000005
                       maxAge:
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            > duration('0s')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                     type: object
                   schedule:
                     default: 0 3 * * *
@@ -675,21 +695,27 @@ spec:
                   window:
                     default: 2h
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
-                    - message: use a duration from 1m to 168h (a week), such as 2h
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                    - message: use a duration from 1m to 7d, such as 2h
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1m') && duration(self) <= duration('168h')
-                required:
-                - destination
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1m'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''168h'')'
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .destination
+                  message: 'set destination: {pvc: {claimName: backups}}, or an s3
+                    bucket'
+                  reason: FieldValueRequired
+                  rule: has(self.destination)
               cluster:
                 properties:
                   announceHostnames:
@@ -697,19 +723,21 @@ spec:
                   nodeTimeout:
                     default: 5s
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('5m')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''5m'')'
                   requireFullCoverage:
                     default: false
                     type: boolean
@@ -774,34 +802,36 @@ spec:
                 additionalProperties:
                   maxLength: 4096
                   type: string
-                maxProperties: 64
+                maxProperties: 128
                 type: object
                 x-kubernetes-validations:
                 - message: directive names must be in lower case, as in redis.conf,
                     for example tcp-keepalive
-                  messageExpression: '''invalid directive name: '' + self.filter(k,
-                    !k.matches(''^[a-z][a-z0-9_-]*$''))[0] + ''; use lower-case names
-                    as in redis.conf, for example tcp-keepalive'''
+                  messageExpression: '''the names %s are invalid; use lower-case names
+                    as in redis.conf, for example tcp-keepalive''.format([self.filter(k,
+                    !k.matches(''^[a-z][a-z0-9_-]*$''))])'
                   rule: self.all(k, k.matches('^[a-z][a-z0-9_-]*$'))
                 - message: one of these directives is set by spec.memory; remove it
                     from config
-                  messageExpression: '[''maxmemory'', ''maxmemory-policy''].filter(d,
-                    d in self)[0] + '' is set by spec.memory; remove it from config'''
+                  messageExpression: '''remove %s from config; use spec.memory.maxMemory
+                    and spec.memory.policy instead''.format([[''maxmemory'', ''maxmemory-policy''].filter(d,
+                    d in self)])'
                   rule: '![''maxmemory'', ''maxmemory-policy''].exists(d, d in self)'
                 - message: one of these directives is set by spec.persistence; remove
                     it from config
-                  messageExpression: '[''appendonly'', ''appendfilename'', ''appenddirname'',
-                    ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].filter(d,
-                    d in self)[0] + '' is set by spec.persistence; remove it from
-                    config'''
+                  messageExpression: '''remove %s from config; to keep the data, set
+                    spec.persistence: {mode: AppendOnly, size: 1Gi}''.format([[''appendonly'',
+                    ''appendfilename'', ''appenddirname'', ''save'', ''dir'', ''dbfilename'',
+                    ''rdb-del-sync-files''].filter(d, d in self)])'
                   rule: '![''appendonly'', ''appendfilename'', ''appenddirname'',
                     ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].exists(d,
                     d in self)'
                 - message: one of these directives is set by spec.auth; remove it
                     from config
-                  messageExpression: '[''requirepass'', ''masterauth'', ''masteruser'',
-                    ''user'', ''aclfile''].filter(d, d in self)[0] + '' is set by
-                    spec.auth; remove it from config'''
+                  messageExpression: '''remove %s from config; use spec.auth instead,
+                    which generates a password by default''.format([[''requirepass'',
+                    ''masterauth'', ''masteruser'', ''user'', ''aclfile''].filter(d,
+                    d in self)])'
                   rule: '![''requirepass'', ''masterauth'', ''masteruser'', ''user'',
                     ''aclfile''].exists(d, d in self)'
                 - message: tls-protocols, tls-ciphers and tls-ciphersuites are set
@@ -809,34 +839,38 @@ spec:
                     and remove the directive from config
                   rule: '![''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''].exists(d,
                     d in self)'
+                - message: cluster-enabled is set by spec.mode; remove it from config
+                  rule: '!(''cluster-enabled'' in self)'
+                - message: use spec.cluster.nodeTimeout instead of cluster-node-timeout
+                  rule: '!(''cluster-node-timeout'' in self)'
+                - message: use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage
+                  rule: '!(''cluster-require-full-coverage'' in self)'
+                - message: one of these directives is set by spec.cluster.announceHostnames;
+                    remove it from config
+                  messageExpression: '''remove %s from config; use spec.cluster.announceHostnames
+                    instead''.format([[''cluster-announce-hostname'', ''cluster-preferred-endpoint-type''].filter(d,
+                    d in self)])'
+                  rule: '![''cluster-announce-hostname'', ''cluster-preferred-endpoint-type''].exists(d,
+                    d in self)'
                 - message: one of these directives is managed by the operator; remove
                     it from config
-                  messageExpression: '''cluster-enabled'' in self ? ''cluster-enabled
-                    is set by spec.mode; remove it from config'' : ''cluster-node-timeout''
-                    in self ? ''use spec.cluster.nodeTimeout instead of cluster-node-timeout''
-                    : ''cluster-require-full-coverage'' in self ? ''use spec.cluster.requireFullCoverage
-                    instead of cluster-require-full-coverage'' : [''cluster-announce-hostname'',
-                    ''cluster-preferred-endpoint-type''].exists(d, d in self) ? [''cluster-announce-hostname'',
-                    ''cluster-preferred-endpoint-type''].filter(d, d in self)[0] +
-                    '' is set by spec.cluster.announceHostnames; remove it from config''
-                    : [''cluster-announce-ip'', ''cluster-announce-port'', ''cluster-announce-tls-port'',
-                    ''cluster-announce-bus-port''].exists(d, d in self) ? [''cluster-announce-ip'',
-                    ''cluster-announce-port'', ''cluster-announce-tls-port'', ''cluster-announce-bus-port''].filter(d,
-                    d in self)[0] + '' is managed by the operator; remove it from
-                    config, and use spec.externalAccess for clients outside Kubernetes''
-                    : ([''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
-                    ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
-                    ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
-                    ''replica-priority'', ''replica-read-only'', ''sentinel'', ''set-proc-title'',
-                    ''proc-title-template''].filter(d, d in self) + self.filter(d,
-                    d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
+                  messageExpression: '(self.exists(d, d.matches(''^cluster-announce-(ip|.*port)$''))
+                    ? ''remove %s from config, and use spec.externalAccess for clients
+                    outside Kubernetes'' : ''remove %s from config; the operator manages
+                    such directives'').format([[''bind'', ''bind-source-addr'', ''port'',
+                    ''unixsocket'', ''unixsocketperm'', ''protected-mode'', ''daemonize'',
+                    ''supervised'', ''pidfile'', ''logfile'', ''syslog-enabled'',
+                    ''replicaof'', ''slaveof'', ''replica-priority'', ''replica-read-only'',
+                    ''sentinel'', ''set-proc-title'', ''proc-title-template''].filter(d,
+                    d in self) + self.filter(d, d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
                     && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
                     && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
                     ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
                     !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
                     ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
-                    ''cluster-slot-migration-log-max-len''])))[0] + '' is managed
-                    by the operator; remove it from config'''
+                    ''cluster-slot-migration-log-max-len'']) && !(d in [''cluster-enabled'',
+                    ''cluster-node-timeout'', ''cluster-require-full-coverage''])
+                    && !(d in [''cluster-announce-hostname'', ''cluster-preferred-endpoint-type'']))])'
                   rule: '![''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
                     ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
                     ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
@@ -848,16 +882,24 @@ spec:
                     ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
                     !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
                     ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
-                    ''cluster-slot-migration-log-max-len'']))'
+                    ''cluster-slot-migration-log-max-len'']) && !(d in [''cluster-enabled'',
+                    ''cluster-node-timeout'', ''cluster-require-full-coverage''])
+                    && !(d in [''cluster-announce-hostname'', ''cluster-preferred-endpoint-type'']))'
                 - message: one of these directives is not allowed, because it could
                     run code or bypass security controls; remove it from config
-                  messageExpression: '[''include'', ''loadmodule'', ''rename-command'',
-                    ''enable-protected-configs'', ''enable-debug-command'', ''enable-module-command''].filter(d,
-                    d in self)[0] + '' is not allowed, because it could run code or
-                    bypass security controls; remove it from config'''
+                  messageExpression: '''remove %s from config; such directives could
+                    run code or bypass security controls''.format([[''include'', ''loadmodule'',
+                    ''rename-command'', ''enable-protected-configs'', ''enable-debug-command'',
+                    ''enable-module-command''].filter(d, d in self)])'
                   rule: '![''include'', ''loadmodule'', ''rename-command'', ''enable-protected-configs'',
                     ''enable-debug-command'', ''enable-module-command''].exists(d,
                     d in self)'
+                - message: one of these directives has a deprecated name; replace
+                    slave with replica
+                  messageExpression: '''the names %s are deprecated; replace slave
+                    with replica, but remove slave-priority and slave-read-only''.format([self.filter(d,
+                    d.contains(''slave'') && !d.matches(''^(min-slaves-(to-write|max-lag)$|slaveof$|slave-announce|cluster-)''))])'
+                  rule: '!self.exists(d, d.contains(''slave'') && !d.matches(''^(min-slaves-(to-write|max-lag)$|slaveof$|slave-announce|cluster-)''))'
                 - message: primaryauth and primaryuser are set by spec.auth; remove
                     them from config
                   optionalOldSelf: true
@@ -1086,24 +1128,28 @@ spec:
                     - LoadBalancer
                     - NodePort
                     type: string
-                required:
-                - type
                 type: object
                 x-kubernetes-validations:
+                - fieldPath: .type
+                  message: 'set type: LoadBalancer or type: NodePort'
+                  reason: FieldValueRequired
+                  rule: has(self.type)
                 - fieldPath: .sourceRanges
                   message: sourceRanges applies only to type LoadBalancer; remove
                     sourceRanges, and restrict clients with a firewall if needed
-                  rule: '!has(self.sourceRanges) || self.type == ''LoadBalancer'''
+                  rule: '!has(self.type) || (!has(self.sourceRanges) || self.type
+                    == ''LoadBalancer'')'
                 - fieldPath: .loadBalancerClass
                   message: loadBalancerClass applies only to type LoadBalancer; remove
                     it
-                  rule: '!has(self.loadBalancerClass) || self.type == ''LoadBalancer'''
+                  rule: '!has(self.type) || (!has(self.loadBalancerClass) || self.type
+                    == ''LoadBalancer'')'
                 - fieldPath: .externalTrafficPolicy
                   message: with Local, only Kubernetes nodes that run a gateway pod
                     accept connections; set host to an address that leads to these
                     nodes
-                  rule: '!has(self.externalTrafficPolicy) || self.externalTrafficPolicy
-                    != ''Local'' || self.type != ''NodePort'' || has(self.host)'
+                  rule: '!has(self.type) || (!has(self.externalTrafficPolicy) || self.externalTrafficPolicy
+                    != ''Local'' || self.type != ''NodePort'' || has(self.host))'
                 - fieldPath: .ipFamilies
                   message: list both IP families with a dual-stack ipFamilyPolicy,
                     and otherwise one; or remove ipFamilies
@@ -1126,18 +1172,20 @@ spec:
                   duration:
                     default: 2h
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
-                    - message: use a duration from 1m to 168h (a week), such as 2h
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                    - message: use a duration from 1m to 7d, such as 2h
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1m') && duration(self) <= duration('168h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1m'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''168h'')'
                   start:
                     maxLength: 128
                     minLength: 1
@@ -1152,10 +1200,14 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
-                required:
-                - start
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .start
+                  message: 'set a cron schedule, for example start: "0 5 * * 0"'
+                  reason: FieldValueRequired
+                  rule: has(self.start)
               memory:
+                default: {}
                 properties:
                   budgets:
                     items:
@@ -1210,9 +1262,9 @@ spec:
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
-                    (for example 40)
-                  rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
+                - message: maxMemory and maxMemoryPercentOfLimit both set the size;
+                    remove one of them
+                  rule: '!has(self.maxMemory) || !has(self.maxMemoryPercentOfLimit)'
               mode:
                 enum:
                 - Cluster
@@ -1761,34 +1813,38 @@ spec:
                   downAfter:
                     default: 5s
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('5m')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''5m'')'
                   failoverTimeout:
                     default: 10s
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('1h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''1h'')'
                   fenceIsolatedPrimary:
                     type: boolean
                   parallelSyncs:
@@ -2277,13 +2333,15 @@ spec:
                 - message: use a quoted version of 7.0 or later, for example "8.8"
                     or "8.8.4"; for another tag or registry, set image instead
                   rule: self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')
-            required:
-            - memory
-            - mode
             type: object
             x-kubernetes-validations:
-            - message: set exactly one of version (for example "8.8", which runs the
-                image redis:8.8) and image
+            - fieldPath: .mode
+              message: 'set mode: Sentinel and replicas: 2 for automatic failover,
+                or mode: Standalone for a single Redis node'
+              reason: FieldValueRequired
+              rule: has(self.mode)
+            - message: 'set either version: "8.8", which runs the image redis:8.8,
+                or image, but not both'
               rule: has(self.version) != has(self.image)
             - fieldPath: .server
               message: server has no effect with image; remove server, or replace
@@ -2296,31 +2354,41 @@ spec:
             - fieldPath: .replicas
               message: 'Sentinel mode requires at least 1 replica to fail over to;
                 set replicas: 2'
-              rule: self.mode != 'Sentinel' || self.replicas >= 1
+              rule: '!has(self.mode) || (self.mode != ''Sentinel'' || self.replicas
+                >= 1)'
             - fieldPath: .replicas
               message: 'Standalone mode has a single node; set replicas: 0, or use
                 Sentinel mode'
-              rule: self.mode != 'Standalone' || self.replicas == 0
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || self.replicas
+                == 0)'
             - fieldPath: .shards
               message: 'Cluster mode requires shards; set shards: 3'
               reason: FieldValueRequired
-              rule: self.mode != 'Cluster' || has(self.shards)
+              rule: '!has(self.mode) || (self.mode != ''Cluster'' || has(self.shards))'
             - fieldPath: .shards
               message: shards has no effect outside Cluster mode; remove it
-              rule: self.mode == 'Cluster' || !has(self.shards)
+              rule: '!has(self.mode) || (self.mode == ''Cluster'' || !has(self.shards))'
             - fieldPath: .cluster
               message: cluster has no effect outside Cluster mode; remove it
-              rule: self.mode == 'Cluster' || !has(self.cluster)
+              rule: '!has(self.mode) || (self.mode == ''Cluster'' || !has(self.cluster))'
             - fieldPath: .sentinel
               message: Cluster mode has no sentinels, because its nodes elect a new
                 primary; remove sentinel
-              rule: self.mode != 'Cluster' || !has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Cluster'' || !has(self.sentinel))'
             - fieldPath: .sentinel
               message: 'Standalone mode has no sentinels; remove sentinel, or set
                 mode: Sentinel and replicas: 2'
               optionalOldSelf: true
-              rule: self.mode != 'Standalone' || !has(self.sentinel) || (oldSelf.hasValue()
-                && has(oldSelf.value().sentinel) && oldSelf.value().sentinel == self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || !has(self.sentinel)
+                || (oldSelf.hasValue() && has(oldSelf.value().sentinel) && oldSelf.value().sentinel
+                == self.sentinel))'
+            - fieldPath: .memory.maxMemory
+              message: 'Redis needs a size; set memory: {maxMemory: 256Mi}, or resources:
+                {limits: {memory: 1Gi}} to give Redis 40% of that limit'
+              reason: FieldValueRequired
+              rule: has(self.memory.maxMemory) || has(self.memory.maxMemoryPercentOfLimit)
+                || (has(self.resources) && has(self.resources.limits) && 'memory'
+                in self.resources.limits)
             - fieldPath: .memory.maxMemoryPercentOfLimit
               message: maxMemoryPercentOfLimit requires resources.limits.memory; set
                 that limit, for example to 1Gi, or use memory.maxMemory instead
@@ -2380,11 +2448,11 @@ spec:
             - fieldPath: .autoscaling
               message: Standalone mode has a single node; remove autoscaling, or use
                 Sentinel or Cluster mode
-              rule: '!has(self.autoscaling) || self.mode != ''Standalone'''
+              rule: '!has(self.mode) || (!has(self.autoscaling) || self.mode != ''Standalone'')'
             - fieldPath: .autoscaling.maxShards
               message: maxShards applies only to Cluster mode; set maxReplicas instead
-              rule: '!has(self.autoscaling) || !has(self.autoscaling.maxShards) ||
-                self.mode == ''Cluster'''
+              rule: '!has(self.mode) || (!has(self.autoscaling) || !has(self.autoscaling.maxShards)
+                || self.mode == ''Cluster'')'
             - fieldPath: .restoreFrom
               message: a backup can be restored only into a new RedisCluster; leave
                 restoreFrom unchanged here, and create a new RedisCluster with restoreFrom
@@ -2401,20 +2469,21 @@ spec:
             - fieldPath: .replicaReads
               message: Standalone mode has no replicas; remove replicaReads, or use
                 Sentinel or Cluster mode
-              rule: self.mode != 'Standalone' || !has(self.replicaReads) || self.replicaReads
-                == 'AnyZone'
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || !has(self.replicaReads)
+                || self.replicaReads == ''AnyZone'')'
             - fieldPath: .services
               message: Cluster mode has no read Service, and only Sentinel mode has
                 a sentinel Service; remove the settings of the missing Service
-              rule: '!has(self.services) || ((!has(self.services.read) || self.mode
-                != ''Cluster'') && (!has(self.services.sentinel) || self.mode == ''Sentinel''))'
+              rule: '!has(self.mode) || (!has(self.services) || ((!has(self.services.read)
+                || self.mode != ''Cluster'') && (!has(self.services.sentinel) || self.mode
+                == ''Sentinel'')))'
             - fieldPath: .externalAccess.nodePorts
               message: Standalone mode has only the ports redis and read, and Cluster
                 mode only redis and firstRedisPod; remove the other ports
-              rule: '!has(self.externalAccess) || !has(self.externalAccess.nodePorts)
+              rule: '!has(self.mode) || (!has(self.externalAccess) || !has(self.externalAccess.nodePorts)
                 || self.mode == ''Sentinel'' || !(has(self.externalAccess.nodePorts.sentinel)
                 || has(self.externalAccess.nodePorts.firstSentinelPod) || (self.mode
-                == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod)))'
+                == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod))))'
             - fieldPath: .config
               message: min-replicas-to-write exceeds replicas or autoscaling.minReplicas,
                 so Redis would reject all writes; lower it, or add replicas
@@ -3127,47 +3196,53 @@ spec:
                           passwords are rotated only when the annotation redtier.io/rotate-passwords
                           changes.'
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
-                        - message: use a duration from 1h to 8760h (a year), such
-                            as 720h
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        - message: use a duration from 1h to 365d, such as 30d
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            >= duration('1h') && duration(self) <= duration('8760h')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) >= duration(''1h'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) <= duration(''8760h'')'
                       overlap:
                         default: 1h
                         description: 'How long the previous password remains valid
                           after a rotation, for apps that still use it. Default: 1h.'
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
                         - message: use a duration from 5m (the time for all pods to
-                            receive the new password) to 720h, such as 1h
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                            receive the new password) to 30d, such as 1h
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            >= duration('5m') && duration(self) <= duration('720h')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) >= duration(''5m'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) <= duration(''720h'')'
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .every
                       message: 'every must be longer than overlap; set for example
-                        every: 720h and overlap: 1h'
-                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                        || !self.overlap.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'')
-                        || duration(self.every) > duration(self.overlap)'
+                        every: 30d and overlap: 1h'
+                      rule: '!has(self.every) || !has(self.overlap) || !self.every.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        || !self.overlap.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        || duration(self.every.contains(''d'') ? ''%sh%s''.format([string(int(self.every.split(''d'')[0])
+                        * 24), self.every.split(''d'')[1]]) : self.every) > duration(self.overlap.contains(''d'')
+                        ? ''%sh%s''.format([string(int(self.overlap.split(''d'')[0])
+                        * 24), self.overlap.split(''d'')[1]]) : self.overlap)'
                   users:
                     description: 'ACL users in addition to the default user, each
                       with its name and permissions. A change reaches every Redis
@@ -3191,10 +3266,10 @@ spec:
                               * to match the rest of the channel name, such as "news:*"
                             rule: self.all(c, !c.startsWith('&') && !c.endsWith(':'))
                         commands:
-                          description: 'Commands that the user can run, as Redis ACL
-                            rules applied in order: "+get" allows a command, "+@read"
-                            a category and "+config|get" a subcommand. The prefix
-                            - removes the permission. ACL CAT lists the categories.
+                          description: 'Required. Commands that the user can run,
+                            as Redis ACL rules applied in order: "+get" allows a command,
+                            "+@read" a category and "+config|get" a subcommand. The
+                            prefix - removes the permission. ACL CAT lists the categories.
                             At least one rule is required.'
                           items:
                             maxLength: 128
@@ -3250,7 +3325,8 @@ spec:
                               example reports
                             rule: '!self.startsWith(''redtier-'')'
                         passwordSecretRef:
-                          description: The Secret entry that contains the user's password.
+                          description: Required. The Secret entry that contains the
+                            user's password.
                           properties:
                             key:
                               default: password
@@ -3272,10 +3348,18 @@ spec:
                           - name
                           type: object
                       required:
-                      - commands
                       - name
-                      - passwordSecretRef
                       type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .commands
+                        message: 'set for example commands: ["+@read", "+@write"]'
+                        reason: FieldValueRequired
+                        rule: has(self.commands)
+                      - fieldPath: .passwordSecretRef
+                        message: 'set passwordSecretRef: {name: app-password}, with
+                          the name of your Secret'
+                        reason: FieldValueRequired
+                        rule: has(self.passwordSecretRef)
                     maxItems: 64
                     type: array
                     x-kubernetes-list-map-keys:
@@ -3312,19 +3396,21 @@ spec:
                     description: 'How long writes must have been impossible before
                       the operator acts. From 10s to 24h. Default: 1m.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 1m; with a
                         shorter time, an ordinary pod restart can lose data
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                   enabled:
                     default: true
                     description: 'Whether automatic recovery is enabled. Default:
@@ -3391,35 +3477,39 @@ spec:
                     description: 'Minimum time between any scaling and the next scale-in.
                       Default: 300s.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                   scaleOutCooldown:
                     default: 60s
                     description: 'Minimum time between a scale-in and the next scale-out.
                       Default: 60s.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('10s') && duration(self) <= duration('24h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''10s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''24h'')'
                 type: object
                 x-kubernetes-validations:
                 - message: 'autoscaling requires a maximum; set maxShards or maxReplicas,
@@ -3437,8 +3527,9 @@ spec:
                 description: 'Scheduled backups. Default: none.'
                 properties:
                   destination:
-                    description: Where backups are stored. Manually created RedisBackups
-                      also use this destination unless they set their own.
+                    description: Required. Where backups are stored. Manually created
+                      RedisBackups also use this destination unless they set their
+                      own.
                     properties:
                       pvc:
                         description: A PersistentVolumeClaim in the same namespace.
@@ -3650,24 +3741,24 @@ spec:
                         - message: use a number from 1 to 1000
                           rule: self <= 1000 || self == 1000005
                       maxAge:
-                        description: 'Age at which backups are deleted, such as 720h
-                          for 30 days. A count that is set can delete them earlier.
-                          Default: no age limit.'
+                        description: 'Age at which backups are deleted, such as 30d.
+                          A count that is set can delete them earlier. Default: no
+                          age limit.'
                         maxLength: 28
-                        pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                        pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                         type: string
                         x-kubernetes-validations:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
-                          messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                            are not a unit; use %dh''.format([int(self.replace(''d'',
-                            '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ?
-                            '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
                             has at most five digits; use %dh''.format([duration(self).getHours()])'
-                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                            > duration('0s')
+                          rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                            && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                            * 24), self.split(''d'')[1]]) : self) > duration(''0s'')'
                     type: object
                   schedule:
                     default: 0 3 * * *
@@ -3766,21 +3857,27 @@ spec:
                       of its start. A backup that has not finished within this time
                       is aborted. Default: 2h.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
-                    - message: use a duration from 1m to 168h (a week), such as 2h
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                    - message: use a duration from 1m to 7d, such as 2h
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1m') && duration(self) <= duration('168h')
-                required:
-                - destination
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1m'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''168h'')'
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .destination
+                  message: 'set destination: {pvc: {claimName: backups}}, or an s3
+                    bucket'
+                  reason: FieldValueRequired
+                  rule: has(self.destination)
               cluster:
                 description: 'Redis Cluster settings, for Cluster mode. Default: the
                   defaults of the nested fields.'
@@ -3796,19 +3893,21 @@ spec:
                       nodes consider a node failed and promote one of its replicas.
                       From 1s to 5m. Default: 5s.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('5m')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''5m'')'
                   requireFullCoverage:
                     default: false
                     description: 'Whether all Redis nodes reject every request while
@@ -3885,34 +3984,36 @@ spec:
                 description: 'Redis configuration directives by name, for example
                   tcp-keepalive: "300". Directives that other fields of this resource
                   control are rejected. Default: none.'
-                maxProperties: 64
+                maxProperties: 128
                 type: object
                 x-kubernetes-validations:
                 - message: directive names must be in lower case, as in redis.conf,
                     for example tcp-keepalive
-                  messageExpression: '''invalid directive name: '' + self.filter(k,
-                    !k.matches(''^[a-z][a-z0-9_-]*$''))[0] + ''; use lower-case names
-                    as in redis.conf, for example tcp-keepalive'''
+                  messageExpression: '''the names %s are invalid; use lower-case names
+                    as in redis.conf, for example tcp-keepalive''.format([self.filter(k,
+                    !k.matches(''^[a-z][a-z0-9_-]*$''))])'
                   rule: self.all(k, k.matches('^[a-z][a-z0-9_-]*$'))
                 - message: one of these directives is set by spec.memory; remove it
                     from config
-                  messageExpression: '[''maxmemory'', ''maxmemory-policy''].filter(d,
-                    d in self)[0] + '' is set by spec.memory; remove it from config'''
+                  messageExpression: '''remove %s from config; use spec.memory.maxMemory
+                    and spec.memory.policy instead''.format([[''maxmemory'', ''maxmemory-policy''].filter(d,
+                    d in self)])'
                   rule: '![''maxmemory'', ''maxmemory-policy''].exists(d, d in self)'
                 - message: one of these directives is set by spec.persistence; remove
                     it from config
-                  messageExpression: '[''appendonly'', ''appendfilename'', ''appenddirname'',
-                    ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].filter(d,
-                    d in self)[0] + '' is set by spec.persistence; remove it from
-                    config'''
+                  messageExpression: '''remove %s from config; to keep the data, set
+                    spec.persistence: {mode: AppendOnly, size: 1Gi}''.format([[''appendonly'',
+                    ''appendfilename'', ''appenddirname'', ''save'', ''dir'', ''dbfilename'',
+                    ''rdb-del-sync-files''].filter(d, d in self)])'
                   rule: '![''appendonly'', ''appendfilename'', ''appenddirname'',
                     ''save'', ''dir'', ''dbfilename'', ''rdb-del-sync-files''].exists(d,
                     d in self)'
                 - message: one of these directives is set by spec.auth; remove it
                     from config
-                  messageExpression: '[''requirepass'', ''masterauth'', ''masteruser'',
-                    ''user'', ''aclfile''].filter(d, d in self)[0] + '' is set by
-                    spec.auth; remove it from config'''
+                  messageExpression: '''remove %s from config; use spec.auth instead,
+                    which generates a password by default''.format([[''requirepass'',
+                    ''masterauth'', ''masteruser'', ''user'', ''aclfile''].filter(d,
+                    d in self)])'
                   rule: '![''requirepass'', ''masterauth'', ''masteruser'', ''user'',
                     ''aclfile''].exists(d, d in self)'
                 - message: tls-protocols, tls-ciphers and tls-ciphersuites are set
@@ -3920,34 +4021,38 @@ spec:
                     and remove the directive from config
                   rule: '![''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''].exists(d,
                     d in self)'
+                - message: cluster-enabled is set by spec.mode; remove it from config
+                  rule: '!(''cluster-enabled'' in self)'
+                - message: use spec.cluster.nodeTimeout instead of cluster-node-timeout
+                  rule: '!(''cluster-node-timeout'' in self)'
+                - message: use spec.cluster.requireFullCoverage instead of cluster-require-full-coverage
+                  rule: '!(''cluster-require-full-coverage'' in self)'
+                - message: one of these directives is set by spec.cluster.announceHostnames;
+                    remove it from config
+                  messageExpression: '''remove %s from config; use spec.cluster.announceHostnames
+                    instead''.format([[''cluster-announce-hostname'', ''cluster-preferred-endpoint-type''].filter(d,
+                    d in self)])'
+                  rule: '![''cluster-announce-hostname'', ''cluster-preferred-endpoint-type''].exists(d,
+                    d in self)'
                 - message: one of these directives is managed by the operator; remove
                     it from config
-                  messageExpression: '''cluster-enabled'' in self ? ''cluster-enabled
-                    is set by spec.mode; remove it from config'' : ''cluster-node-timeout''
-                    in self ? ''use spec.cluster.nodeTimeout instead of cluster-node-timeout''
-                    : ''cluster-require-full-coverage'' in self ? ''use spec.cluster.requireFullCoverage
-                    instead of cluster-require-full-coverage'' : [''cluster-announce-hostname'',
-                    ''cluster-preferred-endpoint-type''].exists(d, d in self) ? [''cluster-announce-hostname'',
-                    ''cluster-preferred-endpoint-type''].filter(d, d in self)[0] +
-                    '' is set by spec.cluster.announceHostnames; remove it from config''
-                    : [''cluster-announce-ip'', ''cluster-announce-port'', ''cluster-announce-tls-port'',
-                    ''cluster-announce-bus-port''].exists(d, d in self) ? [''cluster-announce-ip'',
-                    ''cluster-announce-port'', ''cluster-announce-tls-port'', ''cluster-announce-bus-port''].filter(d,
-                    d in self)[0] + '' is managed by the operator; remove it from
-                    config, and use spec.externalAccess for clients outside Kubernetes''
-                    : ([''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
-                    ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
-                    ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
-                    ''replica-priority'', ''replica-read-only'', ''sentinel'', ''set-proc-title'',
-                    ''proc-title-template''].filter(d, d in self) + self.filter(d,
-                    d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
+                  messageExpression: '(self.exists(d, d.matches(''^cluster-announce-(ip|.*port)$''))
+                    ? ''remove %s from config, and use spec.externalAccess for clients
+                    outside Kubernetes'' : ''remove %s from config; the operator manages
+                    such directives'').format([[''bind'', ''bind-source-addr'', ''port'',
+                    ''unixsocket'', ''unixsocketperm'', ''protected-mode'', ''daemonize'',
+                    ''supervised'', ''pidfile'', ''logfile'', ''syslog-enabled'',
+                    ''replicaof'', ''slaveof'', ''replica-priority'', ''replica-read-only'',
+                    ''sentinel'', ''set-proc-title'', ''proc-title-template''].filter(d,
+                    d in self) + self.filter(d, d.matches(''^(tls-|cluster-|replica-announce|slave-announce)'')
                     && !(d in [''tls-protocols'', ''tls-ciphers'', ''tls-ciphersuites''])
                     && !(d in [''tls-prefer-server-ciphers'', ''tls-session-caching'',
                     ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
                     !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
                     ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
-                    ''cluster-slot-migration-log-max-len''])))[0] + '' is managed
-                    by the operator; remove it from config'''
+                    ''cluster-slot-migration-log-max-len'']) && !(d in [''cluster-enabled'',
+                    ''cluster-node-timeout'', ''cluster-require-full-coverage''])
+                    && !(d in [''cluster-announce-hostname'', ''cluster-preferred-endpoint-type'']))])'
                   rule: '![''bind'', ''bind-source-addr'', ''port'', ''unixsocket'',
                     ''unixsocketperm'', ''protected-mode'', ''daemonize'', ''supervised'',
                     ''pidfile'', ''logfile'', ''syslog-enabled'', ''replicaof'', ''slaveof'',
@@ -3959,16 +4064,24 @@ spec:
                     ''tls-session-cache-size'', ''tls-session-cache-timeout'']) &&
                     !(d in [''cluster-allow-reads-when-down'', ''cluster-allow-pubsubshard-when-down'',
                     ''cluster-slot-stats-enabled'', ''cluster-compatibility-sample-ratio'',
-                    ''cluster-slot-migration-log-max-len'']))'
+                    ''cluster-slot-migration-log-max-len'']) && !(d in [''cluster-enabled'',
+                    ''cluster-node-timeout'', ''cluster-require-full-coverage''])
+                    && !(d in [''cluster-announce-hostname'', ''cluster-preferred-endpoint-type'']))'
                 - message: one of these directives is not allowed, because it could
                     run code or bypass security controls; remove it from config
-                  messageExpression: '[''include'', ''loadmodule'', ''rename-command'',
-                    ''enable-protected-configs'', ''enable-debug-command'', ''enable-module-command''].filter(d,
-                    d in self)[0] + '' is not allowed, because it could run code or
-                    bypass security controls; remove it from config'''
+                  messageExpression: '''remove %s from config; such directives could
+                    run code or bypass security controls''.format([[''include'', ''loadmodule'',
+                    ''rename-command'', ''enable-protected-configs'', ''enable-debug-command'',
+                    ''enable-module-command''].filter(d, d in self)])'
                   rule: '![''include'', ''loadmodule'', ''rename-command'', ''enable-protected-configs'',
                     ''enable-debug-command'', ''enable-module-command''].exists(d,
                     d in self)'
+                - message: one of these directives has a deprecated name; replace
+                    slave with replica
+                  messageExpression: '''the names %s are deprecated; replace slave
+                    with replica, but remove slave-priority and slave-read-only''.format([self.filter(d,
+                    d.contains(''slave'') && !d.matches(''^(min-slaves-(to-write|max-lag)$|slaveof$|slave-announce|cluster-)''))])'
+                  rule: '!self.exists(d, d.contains(''slave'') && !d.matches(''^(min-slaves-(to-write|max-lag)$|slaveof$|slave-announce|cluster-)''))'
                 - message: primaryauth and primaryuser are set by spec.auth; remove
                     them from config
                   optionalOldSelf: true
@@ -4254,31 +4367,35 @@ spec:
                     - PreferSameZone
                     type: string
                   type:
-                    description: 'LoadBalancer: clients connect to the address of
-                      a cloud load balancer. NodePort: clients connect to ports on
-                      the Kubernetes nodes. No default.'
+                    description: 'Required. LoadBalancer: clients connect to the address
+                      of a cloud load balancer. NodePort: clients connect to ports
+                      on the Kubernetes nodes. No default.'
                     enum:
                     - LoadBalancer
                     - NodePort
                     type: string
-                required:
-                - type
                 type: object
                 x-kubernetes-validations:
+                - fieldPath: .type
+                  message: 'set type: LoadBalancer or type: NodePort'
+                  reason: FieldValueRequired
+                  rule: has(self.type)
                 - fieldPath: .sourceRanges
                   message: sourceRanges applies only to type LoadBalancer; remove
                     sourceRanges, and restrict clients with a firewall if needed
-                  rule: '!has(self.sourceRanges) || self.type == ''LoadBalancer'''
+                  rule: '!has(self.type) || (!has(self.sourceRanges) || self.type
+                    == ''LoadBalancer'')'
                 - fieldPath: .loadBalancerClass
                   message: loadBalancerClass applies only to type LoadBalancer; remove
                     it
-                  rule: '!has(self.loadBalancerClass) || self.type == ''LoadBalancer'''
+                  rule: '!has(self.type) || (!has(self.loadBalancerClass) || self.type
+                    == ''LoadBalancer'')'
                 - fieldPath: .externalTrafficPolicy
                   message: with Local, only Kubernetes nodes that run a gateway pod
                     accept connections; set host to an address that leads to these
                     nodes
-                  rule: '!has(self.externalTrafficPolicy) || self.externalTrafficPolicy
-                    != ''Local'' || self.type != ''NodePort'' || has(self.host)'
+                  rule: '!has(self.type) || (!has(self.externalTrafficPolicy) || self.externalTrafficPolicy
+                    != ''Local'' || self.type != ''NodePort'' || has(self.host))'
                 - fieldPath: .ipFamilies
                   message: list both IP families with a dual-stack ipFamilyPolicy,
                     and otherwise one; or remove ipFamilies
@@ -4315,22 +4432,24 @@ spec:
                       is in progress when the window closes stops at its next safe
                       step. Default: 2h.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
-                    - message: use a duration from 1m to 168h (a week), such as 2h
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                    - message: use a duration from 1m to 7d, such as 2h
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1m') && duration(self) <= duration('168h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1m'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''168h'')'
                   start:
-                    description: 'When the window opens, in cron syntax as in a CronJob:
-                      minute, hour, day of the month, month, day of the week. For
-                      example, 0 5 * * 0 is every Sunday at 05:00.'
+                    description: 'Required. When the window opens, in cron syntax
+                      as in a CronJob: minute, hour, day of the month, month, day
+                      of the week. For example, 0 5 * * 0 is every Sunday at 05:00.'
                     maxLength: 128
                     minLength: 1
                     type: string
@@ -4346,11 +4465,16 @@ spec:
                     maxLength: 64
                     minLength: 1
                     type: string
-                required:
-                - start
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .start
+                  message: 'set a cron schedule, for example start: "0 5 * * 0"'
+                  reason: FieldValueRequired
+                  rule: has(self.start)
               memory:
-                description: The memory limit for data and the eviction policy.
+                default: {}
+                description: 'The memory limit for data and the eviction policy. Default:
+                  40% of resources.limits.memory.'
                 properties:
                   budgets:
                     description: 'Memory budgets of the namespaces whose policies
@@ -4391,8 +4515,9 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Memory that Redis can use for data (maxmemory), such
-                      as 512Mi or 2Gi. Set either this field or maxMemoryPercentOfLimit.
+                    description: 'Memory that Redis can use for data (maxmemory),
+                      such as 512Mi or 2Gi. Required without resources.limits.memory.
+                      Default: maxMemoryPercentOfLimit of that limit.'
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: use a size of at least 1Mi, such as 512Mi or 2Gi; a
@@ -4403,7 +4528,7 @@ spec:
                     description: 'Memory that Redis can use for data, as a percentage
                       of resources.limits.memory. Leave room for buffers and forks:
                       40 is recommended with persistence, replicas or backups, and
-                      75 without.'
+                      75 without. Default: 40, unless maxMemory is set.'
                     maximum: 95.0
                     minimum: 1.0
                     type: integer
@@ -4432,15 +4557,15 @@ spec:
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: set exactly one of maxMemory (for example 512Mi) and maxMemoryPercentOfLimit
-                    (for example 40)
-                  rule: has(self.maxMemory) != has(self.maxMemoryPercentOfLimit)
+                - message: maxMemory and maxMemoryPercentOfLimit both set the size;
+                    remove one of them
+                  rule: '!has(self.maxMemory) || !has(self.maxMemoryPercentOfLimit)'
               mode:
-                description: 'Standalone: one Redis node without failover. Sentinel:
-                  one primary with replicas and automatic failover. Cluster: keys
-                  are sharded across several primaries, each with replicas and automatic
-                  failover. Standalone can be changed to Sentinel. Any other change
-                  needs a new RedisCluster.'
+                description: 'Required. Standalone: one Redis node without failover.
+                  Sentinel: one primary with replicas and automatic failover. Cluster:
+                  keys are sharded across several primaries, each with replicas and
+                  automatic failover. Standalone can be changed to Sentinel. Any other
+                  change needs a new RedisCluster.'
                 enum:
                 - Cluster
                 - Sentinel
@@ -5180,36 +5305,40 @@ spec:
                       the primary down. Values below 1100ms can cause repeated failovers.
                       Default: 5s.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('100ms') && duration(self) <= duration('5m')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''100ms'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''5m'')'
                   failoverTimeout:
                     default: 10s
                     description: 'Time after which an incomplete failover is retried.
                       Default: 10s.'
                     maxLength: 28
-                    pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
+                    pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                     type: string
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
-                      messageExpression: 'self.matches(''^[0-9]{1,3}d$'') ? ''days
-                        are not a unit; use %dh''.format([int(self.replace(''d'',
-                        '''')) * 24]) : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
-                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                      messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
-                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
-                        >= duration('1s') && duration(self) <= duration('1h')
+                      rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')
+                        && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                        * 24), self.split(''d'')[1]]) : self) <= duration(''1h'')'
                   fenceIsolatedPrimary:
                     description: 'Whether a primary rejects writes while it has no
                       replica and reaches neither a majority of the sentinels nor
@@ -5862,13 +5991,15 @@ spec:
                 - message: use a quoted version of 7.0 or later, for example "8.8"
                     or "8.8.4"; for another tag or registry, set image instead
                   rule: self.matches('^([7-9]|[1-9][0-9])[.][0-9]{1,3}([.][0-9]{1,3})?$')
-            required:
-            - memory
-            - mode
             type: object
             x-kubernetes-validations:
-            - message: set exactly one of version (for example "8.8", which runs the
-                image redis:8.8) and image
+            - fieldPath: .mode
+              message: 'set mode: Sentinel and replicas: 2 for automatic failover,
+                or mode: Standalone for a single Redis node'
+              reason: FieldValueRequired
+              rule: has(self.mode)
+            - message: 'set either version: "8.8", which runs the image redis:8.8,
+                or image, but not both'
               rule: has(self.version) != has(self.image)
             - fieldPath: .server
               message: server has no effect with image; remove server, or replace
@@ -5881,31 +6012,41 @@ spec:
             - fieldPath: .replicas
               message: 'Sentinel mode requires at least 1 replica to fail over to;
                 set replicas: 2'
-              rule: self.mode != 'Sentinel' || self.replicas >= 1
+              rule: '!has(self.mode) || (self.mode != ''Sentinel'' || self.replicas
+                >= 1)'
             - fieldPath: .replicas
               message: 'Standalone mode has a single node; set replicas: 0, or use
                 Sentinel mode'
-              rule: self.mode != 'Standalone' || self.replicas == 0
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || self.replicas
+                == 0)'
             - fieldPath: .shards
               message: 'Cluster mode requires shards; set shards: 3'
               reason: FieldValueRequired
-              rule: self.mode != 'Cluster' || has(self.shards)
+              rule: '!has(self.mode) || (self.mode != ''Cluster'' || has(self.shards))'
             - fieldPath: .shards
               message: shards has no effect outside Cluster mode; remove it
-              rule: self.mode == 'Cluster' || !has(self.shards)
+              rule: '!has(self.mode) || (self.mode == ''Cluster'' || !has(self.shards))'
             - fieldPath: .cluster
               message: cluster has no effect outside Cluster mode; remove it
-              rule: self.mode == 'Cluster' || !has(self.cluster)
+              rule: '!has(self.mode) || (self.mode == ''Cluster'' || !has(self.cluster))'
             - fieldPath: .sentinel
               message: Cluster mode has no sentinels, because its nodes elect a new
                 primary; remove sentinel
-              rule: self.mode != 'Cluster' || !has(self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Cluster'' || !has(self.sentinel))'
             - fieldPath: .sentinel
               message: 'Standalone mode has no sentinels; remove sentinel, or set
                 mode: Sentinel and replicas: 2'
               optionalOldSelf: true
-              rule: self.mode != 'Standalone' || !has(self.sentinel) || (oldSelf.hasValue()
-                && has(oldSelf.value().sentinel) && oldSelf.value().sentinel == self.sentinel)
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || !has(self.sentinel)
+                || (oldSelf.hasValue() && has(oldSelf.value().sentinel) && oldSelf.value().sentinel
+                == self.sentinel))'
+            - fieldPath: .memory.maxMemory
+              message: 'Redis needs a size; set memory: {maxMemory: 256Mi}, or resources:
+                {limits: {memory: 1Gi}} to give Redis 40% of that limit'
+              reason: FieldValueRequired
+              rule: has(self.memory.maxMemory) || has(self.memory.maxMemoryPercentOfLimit)
+                || (has(self.resources) && has(self.resources.limits) && 'memory'
+                in self.resources.limits)
             - fieldPath: .memory.maxMemoryPercentOfLimit
               message: maxMemoryPercentOfLimit requires resources.limits.memory; set
                 that limit, for example to 1Gi, or use memory.maxMemory instead
@@ -5965,11 +6106,11 @@ spec:
             - fieldPath: .autoscaling
               message: Standalone mode has a single node; remove autoscaling, or use
                 Sentinel or Cluster mode
-              rule: '!has(self.autoscaling) || self.mode != ''Standalone'''
+              rule: '!has(self.mode) || (!has(self.autoscaling) || self.mode != ''Standalone'')'
             - fieldPath: .autoscaling.maxShards
               message: maxShards applies only to Cluster mode; set maxReplicas instead
-              rule: '!has(self.autoscaling) || !has(self.autoscaling.maxShards) ||
-                self.mode == ''Cluster'''
+              rule: '!has(self.mode) || (!has(self.autoscaling) || !has(self.autoscaling.maxShards)
+                || self.mode == ''Cluster'')'
             - fieldPath: .restoreFrom
               message: a backup can be restored only into a new RedisCluster; leave
                 restoreFrom unchanged here, and create a new RedisCluster with restoreFrom
@@ -5986,20 +6127,21 @@ spec:
             - fieldPath: .replicaReads
               message: Standalone mode has no replicas; remove replicaReads, or use
                 Sentinel or Cluster mode
-              rule: self.mode != 'Standalone' || !has(self.replicaReads) || self.replicaReads
-                == 'AnyZone'
+              rule: '!has(self.mode) || (self.mode != ''Standalone'' || !has(self.replicaReads)
+                || self.replicaReads == ''AnyZone'')'
             - fieldPath: .services
               message: Cluster mode has no read Service, and only Sentinel mode has
                 a sentinel Service; remove the settings of the missing Service
-              rule: '!has(self.services) || ((!has(self.services.read) || self.mode
-                != ''Cluster'') && (!has(self.services.sentinel) || self.mode == ''Sentinel''))'
+              rule: '!has(self.mode) || (!has(self.services) || ((!has(self.services.read)
+                || self.mode != ''Cluster'') && (!has(self.services.sentinel) || self.mode
+                == ''Sentinel'')))'
             - fieldPath: .externalAccess.nodePorts
               message: Standalone mode has only the ports redis and read, and Cluster
                 mode only redis and firstRedisPod; remove the other ports
-              rule: '!has(self.externalAccess) || !has(self.externalAccess.nodePorts)
+              rule: '!has(self.mode) || (!has(self.externalAccess) || !has(self.externalAccess.nodePorts)
                 || self.mode == ''Sentinel'' || !(has(self.externalAccess.nodePorts.sentinel)
                 || has(self.externalAccess.nodePorts.firstSentinelPod) || (self.mode
-                == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod)))'
+                == ''Cluster'' ? has(self.externalAccess.nodePorts.read) : has(self.externalAccess.nodePorts.firstRedisPod))))'
             - fieldPath: .config
               message: min-replicas-to-write exceeds replicas or autoscaling.minReplicas,
                 so Redis would reject all writes; lower it, or add replicas

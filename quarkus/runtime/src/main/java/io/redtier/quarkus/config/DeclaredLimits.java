@@ -32,7 +32,8 @@ public interface DeclaredLimits {
          * interval, and stores every request. SlidingWindowCounter: nearly exact, using two counters. TokenBucket: a
          * bucket that refills at a constant rate and allows bursts. LeakyBucket: a bucket that drains at a constant
          * rate; with queueSize, requests wait for their turn. CalendarWindow: a quota for each day or month of
-         * calendar. Concurrency: a maximum number of requests in flight, across all instances. Required.
+         * calendar. Concurrency: a maximum number of requests in flight, across all instances. Default:
+         * SlidingWindowCounter.
          */
         Optional<String> algorithm();
 
