@@ -84,7 +84,17 @@ final class StatefulSetController {
         List<Replica> replicas =
                 pods.stream().map(pod -> replica(set, pod, now)).toList();
         claims.syncOwners(set, pods, wanted::has);
-        for (Step step : StatefulSetPlan.next(wanted, replicas)) {
+        List<Step> steps = StatefulSetPlan.next(wanted, replicas);
+        Optional<Integer> unmatched = pods.stream()
+                .filter(pod -> !StatefulSetPods.hasClaimedVolumes(set, pod))
+                .map(pod -> StatefulSetPods.ordinal(set, pod).orElseThrow())
+                .filter(wanted::has)
+                .min(Integer::compare);
+        if (unmatched.isPresent()) {
+            claims.ensure(set, unmatched.get());
+            steps = StatefulSetPlan.untilFailedUpdate(wanted, steps, unmatched.get());
+        }
+        for (Step step : steps) {
             if (step instanceof StatefulSetPlan.Create create) {
                 create(key, set, create, known);
             } else {

@@ -75,6 +75,17 @@ final class StatefulSetPlan {
         return steps;
     }
 
+    /**
+     * Returns the steps that remain if a pod lacks the volume of a claim template. Kubernetes tries to add the volume, which
+     * the API server rejects. It works through the ordinals in batches of 1, 2, 4 and so on, and stops after a batch with an error.
+     */
+    static List<Step> untilFailedUpdate(Wanted wanted, List<Step> steps, int failedOrdinal) {
+        int end = wanted.start() + 2 * Integer.highestOneBit(failedOrdinal - wanted.start() + 1) - 1;
+        return steps.stream()
+                .filter(step -> wanted.has(step.ordinal()) && step.ordinal() < end)
+                .toList();
+    }
+
     /** Removes surplus pods from the highest ordinal down; says whether the update has to wait for that. */
     private static boolean scaleDown(Wanted wanted, List<Replica> replicas, List<Step> steps) {
         List<Replica> surplus = replicas.stream()

@@ -69,6 +69,14 @@ final class StatefulSetPods {
         return volumes;
     }
 
+    /** Returns whether a pod has a claim as its volume for each claim template. */
+    static boolean hasClaimedVolumes(StatefulSet set, Pod pod) {
+        return templates(set).stream().allMatch(template -> pod.getSpec().getVolumes().stream()
+                .anyMatch(
+                        volume -> volume.getName().equals(template.getMetadata().getName())
+                                && volume.getPersistentVolumeClaim() != null));
+    }
+
     static List<PersistentVolumeClaim> claims(StatefulSet set, int ordinal) {
         return templates(set).stream()
                 .map(template -> new PersistentVolumeClaimBuilder(template)

@@ -10,6 +10,7 @@ import io.redtier.devcluster.controller.StatefulSetPlan.Wanted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +86,14 @@ class StatefulSetPlanTest {
                         new Wanted(2, 5, false, false, 0, 1, "old", "new"),
                         "5new+",
                         List.of(new Create(6, "new"))));
+    }
+
+    @Test
+    void aPodWithoutItsVolumeBlocksTheLaterBatchesAndTheScaleIn() {
+        List<Step> steps = List.of(new Create(2, "new"), new Create(3, "new"), new Delete(4));
+
+        assertThat(StatefulSetPlan.untilFailedUpdate(parallel(4, 0), steps, 0)).isEmpty();
+        assertThat(StatefulSetPlan.untilFailedUpdate(parallel(4, 0), steps, 1)).containsExactly(new Create(2, "new"));
     }
 
     @ParameterizedTest(name = "{0}")
