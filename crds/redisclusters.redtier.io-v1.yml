@@ -1358,10 +1358,6 @@ spec:
                     10Gi
                   reason: FieldValueRequired
                   rule: '!has(self.mode) || self.mode == ''None'' || has(self.size)'
-                - fieldPath: .mode
-                  message: persistence.mode is immutable; move the data to a new RedisCluster,
-                    as described in docs/change-mode.md
-                  rule: '!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode'
                 - fieldPath: .size
                   message: size can only increase; use the previous size or more,
                     or create a new RedisCluster and migrate the data
@@ -2692,6 +2688,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - id
                 x-kubernetes-list-type: map
+              persistence:
+                enum:
+                - AppendOnly
+                - None
+                - Snapshot
+                type: string
               phase:
                 enum:
                 - Degraded
@@ -2932,10 +2934,25 @@ spec:
         - message: metadata.name is used in Service and pod names; use at most 40
             lower-case letters, digits and '-', starting with a letter
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
+        - fieldPath: .spec.persistence.mode
+          message: persistence can be added, but not changed or removed afterwards;
+            move the data to a new RedisCluster, as described in docs/change-mode.md
+          rule: self.spec.persistence.mode == oldSelf.spec.persistence.mode || oldSelf.spec.persistence.mode
+            == 'None' || (self.spec.persistence.mode == 'None' && has(self.status)
+            && has(self.status.persistence) && self.status.persistence == 'None')
+        - fieldPath: .spec.persistence.mode
+          message: persistence cannot be added to the copy of a source; add it after
+            the promotion, or delete this RedisCluster and apply it with persistence,
+            which copies the source again
+          rule: self.spec.persistence.mode == 'None' || oldSelf.spec.persistence.mode
+            != 'None' || !has(self.spec.source) || (has(self.status) && has(self.status.source)
+            && has(self.status.source.promotedAt))
         - fieldPath: .spec.persistence.storageClassName
           message: storageClassName cannot be changed after data is stored; create
             a new RedisCluster with the StorageClass you want and migrate the data
-          rule: '!has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned)
+          rule: 'oldSelf.spec.persistence.mode == ''None'' || (has(self.status) &&
+            has(self.status.persistence) && self.status.persistence == ''None'') ||
+            !has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned)
             && self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName)
             ? self.spec.persistence.storageClassName : '''') == (has(oldSelf.spec.persistence.storageClassName)
             ? oldSelf.spec.persistence.storageClassName : '''')'
@@ -4651,7 +4668,9 @@ spec:
                     default: None
                     description: 'None: nothing is written to disk. Snapshot: RDB
                       snapshots. AppendOnly: an append-only file (AOF), synced every
-                      second. Immutable. Default: None.'
+                      second. None can be changed to another mode, which starts a
+                      rolling update. Any other change needs a new RedisCluster. Default:
+                      None.'
                     enum:
                     - AppendOnly
                     - None
@@ -4681,8 +4700,9 @@ spec:
                         == string && isQuantity(self) && !quantity(self).isLessThan(quantity('1Mi')))
                   storageClassName:
                     description: 'StorageClass of the volumes. It can be changed until
-                      the RedisCluster has its first primary. Default: the default
-                      StorageClass of the Kubernetes cluster.'
+                      the RedisCluster has its first primary, and while persistence
+                      is being added. Default: the default StorageClass of the Kubernetes
+                      cluster.'
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -4697,10 +4717,6 @@ spec:
                     10Gi
                   reason: FieldValueRequired
                   rule: '!has(self.mode) || self.mode == ''None'' || has(self.size)'
-                - fieldPath: .mode
-                  message: persistence.mode is immutable; move the data to a new RedisCluster,
-                    as described in docs/change-mode.md
-                  rule: '!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode'
                 - fieldPath: .size
                   message: size can only increase; use the previous size or more,
                     or create a new RedisCluster and migrate the data
@@ -6470,6 +6486,15 @@ spec:
                 x-kubernetes-list-map-keys:
                 - id
                 x-kubernetes-list-type: map
+              persistence:
+                description: The persistence that is in effect. After an edit that
+                  adds persistence, it stays None until every Redis pod has a complete
+                  file on its volume.
+                enum:
+                - AppendOnly
+                - None
+                - Snapshot
+                type: string
               phase:
                 description: One-word summary of the state, or Unknown while the status
                   is stale. The conditions give the details.
@@ -6872,10 +6897,25 @@ spec:
         - message: metadata.name is used in Service and pod names; use at most 40
             lower-case letters, digits and '-', starting with a letter
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
+        - fieldPath: .spec.persistence.mode
+          message: persistence can be added, but not changed or removed afterwards;
+            move the data to a new RedisCluster, as described in docs/change-mode.md
+          rule: self.spec.persistence.mode == oldSelf.spec.persistence.mode || oldSelf.spec.persistence.mode
+            == 'None' || (self.spec.persistence.mode == 'None' && has(self.status)
+            && has(self.status.persistence) && self.status.persistence == 'None')
+        - fieldPath: .spec.persistence.mode
+          message: persistence cannot be added to the copy of a source; add it after
+            the promotion, or delete this RedisCluster and apply it with persistence,
+            which copies the source again
+          rule: self.spec.persistence.mode == 'None' || oldSelf.spec.persistence.mode
+            != 'None' || !has(self.spec.source) || (has(self.status) && has(self.status.source)
+            && has(self.status.source.promotedAt))
         - fieldPath: .spec.persistence.storageClassName
           message: storageClassName cannot be changed after data is stored; create
             a new RedisCluster with the StorageClass you want and migrate the data
-          rule: '!has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned)
+          rule: 'oldSelf.spec.persistence.mode == ''None'' || (has(self.status) &&
+            has(self.status.persistence) && self.status.persistence == ''None'') ||
+            !has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned)
             && self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName)
             ? self.spec.persistence.storageClassName : '''') == (has(oldSelf.spec.persistence.storageClassName)
             ? oldSelf.spec.persistence.storageClassName : '''')'

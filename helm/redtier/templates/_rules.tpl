@@ -55,16 +55,17 @@ rules:
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Volumes that grow with the spec; claims that never got one are made anew when their StorageClass is corrected.
+  # The operator expands claims, deletes unbound ones whose StorageClass is corrected, and creates claims while persistence
+  # is being added.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
   # Default resources are fitted to these, and a pod is deleted only if its replacement fits.
   - apiGroups: [""]
     resources: [limitranges, resourcequotas]
     verbs: [list]
-  # Only for dry runs of a replacement pod; RBAC has no separate verb for them. The operator can already start any pod
-  # through a StatefulSet.
+  # Dry runs of a replacement pod, and the Redis pods that a StatefulSet cannot create while persistence is being added.
+  # The operator can already start any pod through a StatefulSet.
   - apiGroups: [""]
     resources: [pods]
     verbs: [create]

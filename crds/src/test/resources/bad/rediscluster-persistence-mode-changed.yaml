@@ -1,4 +1,4 @@
-# spec.persistence.mode: Invalid value: persistence.mode is immutable; move the data to a new RedisCluster, as described in docs/change-mode.md
+# spec.persistence.mode: Invalid value: persistence can be added, but not changed or removed afterwards; move the data to a new RedisCluster, as described in docs/change-mode.md
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:
@@ -10,6 +10,9 @@ spec:
   replicas: 2
   memory:
     maxMemory: 256Mi
+  persistence:
+    mode: Snapshot
+    size: 1Gi
 ---
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster

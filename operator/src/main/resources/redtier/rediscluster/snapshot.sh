@@ -99,7 +99,7 @@ fetch_shard() {
 # Runs beside a Redis that keeps nothing on its disk, once all data is restored: a later start must not find what this one began
 # with.
 leave_backup() {
-  if wants_aof || ! grep -q '^save ""' "$config/redis.conf"; then return 0; fi
+  if has_volume && { wants_aof || ! grep -q '^save ""' "$config/redis.conf"; }; then return 0; fi
   while sleep 5; do
     STORE=""
     . "$config/start.env"

@@ -169,6 +169,7 @@ configuration() {
   own_directives
   bind_line
   echo "dir $data"
+  without_volume_lines
   echo "$persistence"
   echo "cluster-announce-ip $POD_IP"
   if [ -n "${ANNOUNCED_DOMAIN:-}" ]; then
@@ -184,6 +185,7 @@ configuration() {
 mkdir -p "$run"
 rm -f "$run/silent-since" "$run/served" # of an earlier start; probes would take them for this one's
 require_same_product
+has_volume || PERSISTENT=no
 begin_with_backup
 if [ "$PERSISTENT" = yes ] && [ ! -s "$nodes" ] && { has_aof || [ -s "$snapshot" ]; }; then
   refuse_mode "Standalone or Sentinel"

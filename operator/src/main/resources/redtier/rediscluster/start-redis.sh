@@ -92,6 +92,7 @@ fi
   bind_line
   echo "dir $data"
   echo "replica-announce-ip $POD_IP"
+  without_volume_lines
   echo "$persistence"
   access_lines
   if [ -n "$follow" ]; then echo "replicaof $follow"; fi

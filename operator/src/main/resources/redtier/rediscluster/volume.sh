@@ -44,8 +44,18 @@ aof_seconds() {
   find "$aof" "$old_aof" -type f -exec stat -c %Y {} + 2>/dev/null | sort -n | tail -n 1
 }
 
+# While persistence is being added, redis.conf already has its directives, and start.env names the pods that still have an emptyDir.
+has_volume() {
+  case " ${WITHOUT_VOLUME:-} " in " all " | *" $POD_UID "*) return 1 ;; esac
+}
+
+# Prints the lines that keep such a pod without persistence.
+without_volume_lines() {
+  has_volume || printf '%s\n' 'save ""' 'appendonly no' 'rdb-del-sync-files yes'
+}
+
 wants_aof() {
-  grep -q '^appendonly yes' "$config/redis.conf"
+  has_volume && grep -q '^appendonly yes' "$config/redis.conf"
 }
 
 # Whether the append-only file holds the newest data of this volume.

@@ -152,7 +152,10 @@ public interface RedisClusterConditions {
     interface VolumesDurable {
         ConditionType TYPE = goodIfTrue(
                 "VolumesDurable",
-                "Present only while the PersistentVolumeClaim of a Redis pod is being deleted. Kubernetes removes the claim as soon as the pod is gone.");
+                "Present only while persistence is being added, or the PersistentVolumeClaim of a Redis pod is being deleted. Kubernetes removes such a claim as soon as the pod is gone.");
+        Reason ADDING_PERSISTENCE = TYPE.problem(
+                        "AddingPersistence", "Not all Redis pods have a complete file on a volume yet.")
+                .waitsFor(PODS);
         Reason CLAIM_DELETED = TYPE.warning(
                 "ClaimDeleted",
                 "The volume may hold the only copy of its data. The operator does not restart the pod without an approval.");
@@ -257,6 +260,10 @@ public interface RedisClusterConditions {
                         "VolumesOfAnotherClass",
                         "Retained volumes are in use although their StorageClass differs from the spec.")
                 .mayLast();
+        Reason VOLUMES_OF_ANOTHER_CLUSTER = TYPE.warning(
+                        "VolumesOfAnotherCluster",
+                        "Persistence is not added, because that would overwrite the volumes of an earlier RedisCluster.")
+                .stalls();
         Reason VOLUMES_OF_ANOTHER_MODE = TYPE.problem(
                         "VolumesOfAnotherMode",
                         "Retained volumes contain data from a RedisCluster with a different mode.")

@@ -7,5 +7,12 @@ public enum PersistenceMode {
     /** RDB snapshots at intervals; the last minutes can be lost. */
     Snapshot,
     /** Append-only file, written to disk every second. */
-    AppendOnly
+    AppendOnly;
+
+    /** Returns the mode that all pods of a RedisCluster have, which is {@link #None} while persistence is being added. */
+    public static PersistenceMode inEffect(RedisCluster cluster) {
+        PersistenceSpec wanted = cluster.getSpec().getPersistence();
+        boolean lacking = cluster.getStatus() != null && cluster.getStatus().getPersistence() == None;
+        return lacking || wanted == null || wanted.getMode() == null ? None : wanted.getMode();
+    }
 }

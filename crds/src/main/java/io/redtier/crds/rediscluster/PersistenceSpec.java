@@ -18,10 +18,6 @@ import lombok.Data;
         fieldPath = ".size",
         reason = "FieldValueRequired")
 @ValidationRule(
-        value = "!has(self.mode) || !has(oldSelf.mode) || self.mode == oldSelf.mode",
-        message = "persistence.mode is immutable; " + RedisClusterSpec.MOVE_THE_DATA,
-        fieldPath = ".mode")
-@ValidationRule(
         value = "!has(self.size) || !has(oldSelf.size) ||"
                 + " !quantity(string(oldSelf.size)).isGreaterThan(quantity(string(self.size)))",
         message =
@@ -44,7 +40,8 @@ public class PersistenceSpec {
 
     @JsonPropertyDescription(
             "None: nothing is written to disk. Snapshot: RDB snapshots. AppendOnly: an append-only file (AOF), synced"
-                    + " every second. Immutable. Default: None.")
+                    + " every second. None can be changed to another mode, which starts a rolling update. Any other"
+                    + " change needs a new RedisCluster. Default: None.")
     @Default("None")
     private PersistenceMode mode;
 
@@ -55,7 +52,7 @@ public class PersistenceSpec {
     private Quantity size;
 
     @JsonPropertyDescription(
-            "StorageClass of the volumes. It can be changed until the RedisCluster has its first primary. Default: "
+            "StorageClass of the volumes. It can be changed until the RedisCluster has its first primary, and while persistence is being added. Default: "
                     + "the default StorageClass of the Kubernetes cluster.")
     @Size(min = 1, max = 253)
     @ValidationRule(value = Names.ALONE, message = Names.ALONE_MESSAGE)

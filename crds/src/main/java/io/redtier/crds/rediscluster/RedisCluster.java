@@ -36,7 +36,20 @@ import io.fabric8.kubernetes.model.annotation.Version;
         message = "metadata.name is used in Service and pod names; use at most 40 lower-case letters, digits and '-', "
                 + "starting with a letter")
 @ValidationRule(
-        value = "!has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned) &&"
+        value = "self.spec.persistence.mode == oldSelf.spec.persistence.mode || oldSelf.spec.persistence.mode == 'None'"
+                + " || (self.spec.persistence.mode == 'None' && " + RedisCluster.LACKS_PERSISTENCE + ")",
+        message = "persistence can be added, but not changed or removed afterwards; " + RedisClusterSpec.MOVE_THE_DATA,
+        fieldPath = ".spec.persistence.mode")
+@ValidationRule(
+        value = "self.spec.persistence.mode == 'None' || oldSelf.spec.persistence.mode != 'None' ||"
+                + " !has(self.spec.source) || (has(self.status) && has(self.status.source) &&"
+                + " has(self.status.source.promotedAt))",
+        message = "persistence cannot be added to the copy of a source; add it after the promotion, or delete this"
+                + " RedisCluster and apply it with persistence, which copies the source again",
+        fieldPath = ".spec.persistence.mode")
+@ValidationRule(
+        value = "oldSelf.spec.persistence.mode == 'None' || (" + RedisCluster.LACKS_PERSISTENCE + ") ||"
+                + " !has(self.status) || !(has(self.status.lastPrimary) || (has(self.status.slotsAssigned) &&"
                 + " self.status.slotsAssigned > 0)) || (has(self.spec.persistence.storageClassName) ?"
                 + " self.spec.persistence.storageClassName : '') =="
                 + " (has(oldSelf.spec.persistence.storageClassName) ? oldSelf.spec.persistence.storageClassName :"
@@ -57,6 +70,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 public class RedisCluster extends CustomResource<RedisClusterSpec, RedisClusterStatus> implements Namespaced {
 
     private static final long serialVersionUID = 1;
+
+    /** A CEL expression: whether the operator reports that not all pods have persistence. */
+    static final String LACKS_PERSISTENCE =
+            "has(self.status) && has(self.status.persistence) && self.status.persistence == 'None'";
 
     @Required
     @JsonPropertyDescription("The desired state of the RedisCluster.")

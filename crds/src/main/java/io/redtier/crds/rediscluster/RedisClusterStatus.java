@@ -88,6 +88,11 @@ public class RedisClusterStatus {
     @JsonPropertyDescription("Version of Redis or Valkey that the primary runs, or last ran.")
     private String version;
 
+    @JsonPropertyDescription(
+            "The persistence that is in effect. After an edit that adds persistence, it stays None until"
+                    + " every Redis pod has a complete file on its volume.")
+    private PersistenceMode persistence;
+
     @JsonPropertyDescription("Addresses for clients.")
     private EndpointsStatus endpoints;
 

@@ -99,7 +99,7 @@ public final class PodAdmission {
     }
 
     /** Returns the pod as the StatefulSet controller would submit it. */
-    static Pod pod(StatefulSet set, PodTemplateSpec template, String name) {
+    public static Pod pod(StatefulSet set, PodTemplateSpec template, String name) {
         PodBuilder pod = new PodBuilder()
                 .withNewMetadataLike(template.getMetadata())
                 .withName(name)

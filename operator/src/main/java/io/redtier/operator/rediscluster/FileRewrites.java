@@ -32,9 +32,13 @@ final class FileRewrites {
                         observed.nodes().nodes(),
                         observed.credentials().clusterUid(),
                         node -> room(node, cluster, pass.context),
-                        node -> RedisConf.lacksSnapshots(
-                                cluster,
-                                observed.config().readings().of(node.pod()).orElse(Map.of())));
+                        node -> hasVolume(node, observed)
+                                && RedisConf.lacksSnapshots(
+                                        cluster,
+                                        observed.config()
+                                                .readings()
+                                                .of(node.pod())
+                                                .orElse(Map.of())));
         return RiskyForks.decide(forks, observed.nodes(), ClusterSpec.approved(cluster));
     }
 
@@ -48,6 +52,10 @@ final class FileRewrites {
                         observed.credentials(),
                         node -> forks.room(node, room(node, pass.cluster, pass.context)));
         return state;
+    }
+
+    private static boolean hasVolume(NodeView node, Observed observed) {
+        return observed.pods().data().stream().noneMatch(pod -> pod.name().equals(node.pod()) && pod.ephemeral());
     }
 
     private static RewriteRoom room(NodeView node, RedisCluster cluster, Context<RedisCluster> context) {

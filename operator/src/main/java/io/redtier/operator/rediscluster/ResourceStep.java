@@ -1,6 +1,8 @@
 package io.redtier.operator.rediscluster;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -16,9 +18,13 @@ import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
 import io.redtier.operator.rediscluster.metadata.LiveMetadata;
 import io.redtier.operator.rediscluster.model.BlockingError;
+import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
+import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.persistence.PodSupply;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
@@ -32,9 +38,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Applies the Kubernetes objects of a RedisCluster, and expands its volumes. Thread-safe. */
 @Singleton
@@ -65,7 +73,8 @@ public final class ResourceStep {
         access.createPolicy(pass.cluster, pass.context);
         Optional<BlockingError> error =
                 observed.error().or(() -> applySpec(pass.cluster, observed, window, mayRoll, pass.context));
-        // Also while the spec cannot be applied, because the primary may change meanwhile.
+        // Also while the spec cannot be applied, because pods may be deleted and the primary may change meanwhile.
+        Optional<BlockingError> supply = supplyPods(pass.cluster, pass.context);
         notes.update(pass.cluster, observed.pods(), observed.nodes().primaries(), pass.context);
         if (error.isEmpty()) {
             LiveMetadata.update(pass.cluster, pass.context);
@@ -73,7 +82,16 @@ public final class ResourceStep {
             access.applyWhileBlocked(pass.cluster, pass.context);
             LiveMetadata.protect(pass.cluster, pass.context);
         }
-        return error;
+        return error.or(() -> supply);
+    }
+
+    private static Optional<BlockingError> supplyPods(RedisCluster cluster, Context<RedisCluster> context) {
+        return ClusterPods.redisSet(cluster, context.getSecondaryResources(StatefulSet.class))
+                .map(set -> PodSupply.of(
+                        set,
+                        context.getSecondaryResources(Pod.class),
+                        context.getSecondaryResources(PersistentVolumeClaim.class)))
+                .flatMap(supply -> supply.execute(context.getClient()));
     }
 
     private Optional<BlockingError> applySpec(
@@ -97,8 +115,19 @@ public final class ResourceStep {
             access.release(cluster, context);
         }
         return error.or(() -> volumes.expand(cluster, context))
-                .or(() -> VolumeClasses.problem(
-                        cluster, context.getSecondaryResources(PersistentVolumeClaim.class), clock.instant()));
+                .or(() -> VolumeClasses.problem(cluster, neededClaims(cluster, observed, context), clock.instant()));
+    }
+
+    /** Kubernetes also creates claims for running pods without a volume. Those may stay unbound until the pod is replaced. */
+    private static List<PersistentVolumeClaim> neededClaims(
+            RedisCluster cluster, Observed observed, Context<RedisCluster> context) {
+        Set<String> unused = observed.pods().data().stream()
+                .filter(PodRef::ephemeral)
+                .map(pod -> ClusterNames.claim(cluster, pod.ordinal()))
+                .collect(Collectors.toSet());
+        return context.getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
+                .filter(claim -> !unused.contains(claim.getMetadata().getName()))
+                .toList();
     }
 
     /** The API server reports overlapping node ports as an internal error, without their names. */

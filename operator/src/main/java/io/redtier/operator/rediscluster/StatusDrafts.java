@@ -30,7 +30,9 @@ import io.redtier.operator.rediscluster.model.Passwords;
 import io.redtier.operator.rediscluster.model.ReferencedSecrets;
 import io.redtier.operator.rediscluster.network.ZoneCondition;
 import io.redtier.operator.rediscluster.observation.BacklogCondition;
+import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
+import io.redtier.operator.rediscluster.persistence.PersistenceProgress;
 import io.redtier.operator.rediscluster.placement.NodeSpread;
 import io.redtier.operator.rediscluster.resources.NetworkIsolation;
 import io.redtier.operator.rediscluster.sizing.LaggingRequest;
@@ -80,6 +82,7 @@ final class StatusDrafts {
                 cluster,
                 resolved.spec().window(),
                 maintained.state().observation().deferred()));
+        addPersistence(draft, cluster, observed, maintained.state());
         addPasswords(draft, pass, observed.access());
         addTls(draft, cluster, observed);
         ExternalAccessCondition.endpoint(cluster, observed.access(), pass.context)
@@ -111,6 +114,19 @@ final class StatusDrafts {
                         VolumeCondition.of(cluster, context.getSecondaryResources(PersistentVolumeClaim.class)),
                         zones.report(cluster, context))
                 .flatMap(Optional::stream);
+    }
+
+    private static void addPersistence(StatusDraft draft, RedisCluster cluster, Observed observed, ClusterState state) {
+        ClusterPods pods = observed.pods();
+        PersistenceProgress progress = PersistenceProgress.of(
+                cluster,
+                observed.nodes().nodes(),
+                name -> pods.ready().contains(name)
+                        && pods.data().stream().noneMatch(pod -> pod.name().equals(name) && pod.ephemeral()));
+        draft.edit(status -> status.setPersistence(progress.inEffect()));
+        // A deleted claim has the same condition, and is more urgent.
+        draft.add(progress.condition()
+                .filter(any -> state.faults().deletedClaims().isEmpty()));
     }
 
     private void addPasswords(StatusDraft draft, Reconciliation pass, ClusterAccess access) {

@@ -136,7 +136,7 @@ public record ClusterFacts(
                 new Server(
                         spec.getReplicas() == null ? 0 : spec.getReplicas(),
                         evictionPolicy(cluster),
-                        spec.getPersistence() != null && spec.getPersistence().getMode() == PersistenceMode.AppendOnly,
+                        PersistenceMode.inEffect(cluster) == PersistenceMode.AppendOnly,
                         true,
                         false,
                         List.of(),

@@ -94,10 +94,13 @@ public final class DocumentCompiler {
         inputs.notFound(policy)
                 .ifPresent(why -> problems.add(new Problem(Accepted.TARGET_NOT_FOUND, "spec.targetRefs: " + why)));
         older.takenIn(RouteDecisions.part(policy, inputs))
-                .forEach(claim -> problems.add(new Problem(
-                        Accepted.CONFLICTED,
-                        claim.field() + ": the older " + claim.owner() + " already uses this name for "
-                                + PublishedNames.text(inputs.workload()) + "; rename one of the two entries, or delete the older policy if this one replaces it")));
+                .forEach(
+                        claim -> problems.add(
+                                new Problem(
+                                        Accepted.CONFLICTED,
+                                        claim.field() + ": the older " + claim.owner() + " already uses this name for "
+                                                + PublishedNames.text(inputs.workload())
+                                                + "; rename one of the two entries, or delete the older policy if this one replaces it")));
         return admission.with(problems);
     }
 

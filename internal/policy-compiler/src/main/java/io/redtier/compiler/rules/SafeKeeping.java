@@ -77,8 +77,10 @@ public final class SafeKeeping {
                     : ", which also ends the eviction";
         }
         return switch (settings.persistence()) {
-            case None, AppendOnly ->
-                "set " + APPEND_ONLY + " in its spec" + eviction + "; see docs/storage.md#add-persistence";
+            case AppendOnly ->
+                "wait until persistence has been added, which its condition VolumesDurable shows"
+                        + (cluster.evicts() ? ", and set " + EvictionAdvice.NO_EVICTION : "");
+            case None -> "set " + APPEND_ONLY + " in its spec" + eviction + "; see docs/storage.md#add-persistence";
             case Snapshot ->
                 "move the data to a new RedisCluster with " + APPEND_ONLY
                         + " and no memory.policy; see docs/change-mode.md";

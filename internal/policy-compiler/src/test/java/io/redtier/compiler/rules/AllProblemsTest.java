@@ -45,6 +45,18 @@ class AllProblemsTest {
     }
 
     @Test
+    void queuesWaitUntilPersistenceIsInEffect() {
+        String spec = "persistence: {mode: AppendOnly, size: 1Gi}";
+        Acceptance waiting = decide(Given.catalog().clusterWith(spec, "persistence: None"), SHOP);
+
+        assertThat(waiting.reason()).isEqualTo(Accepted.PERSISTENCE_REQUIRED);
+        assertThat(waiting.message()).contains("wait until persistence has been added");
+        assertThat(decide(Given.catalog().clusterWith(spec, "persistence: AppendOnly"), SHOP)
+                        .isAccepted())
+                .isTrue();
+    }
+
+    @Test
     void snapshotsNeedAMoveInsteadOfAnEdit() {
         assertThat(decide(Given.catalog().clusterWith("persistence: {mode: Snapshot, size: 1Gi}"), SHOP)
                         .message())

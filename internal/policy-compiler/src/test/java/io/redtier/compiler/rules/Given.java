@@ -92,8 +92,13 @@ final class Given {
 
     /** The RedisCluster shop/shop with this spec, in YAML. */
     Given clusterWith(String spec) {
+        return clusterWith(spec, "");
+    }
+
+    Given clusterWith(String spec, String status) {
         ClusterFacts facts = ClusterFacts.of(Serialization.unmarshal(
-                "metadata: {namespace: shop, name: shop}\nspec: {" + spec + "}", RedisCluster.class));
+                "metadata: {namespace: shop, name: shop}\nspec: {" + spec + "}\nstatus: {" + status + "}",
+                RedisCluster.class));
         clusters.put(facts.id(), facts);
         return this;
     }

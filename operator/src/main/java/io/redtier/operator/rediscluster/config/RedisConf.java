@@ -8,6 +8,7 @@ import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.sharding.SourceLayout;
 import io.redtier.runtime.protocol.Sha256;
 import java.math.BigDecimal;
@@ -142,7 +143,8 @@ public final class RedisConf {
                 own.put(PRIORITY, barred.contains(name) ? "0" : USUAL_PRIORITY);
                 own.put(REPLICAS_TO_WRITE, config.getOrDefault(REPLICAS_TO_WRITE, "0"));
             }
-            if (cluster.getSpec().getPersistence().getMode() == PersistenceMode.Snapshot) {
+            if (cluster.getSpec().getPersistence().getMode() == PersistenceMode.Snapshot
+                    && !DataVolumes.isMissingIn(pod.getSpec())) {
                 // Without a schedule, Redis does not save at shutdown either.
                 own.put(SAVE, SNAPSHOT_SCHEDULE);
             }

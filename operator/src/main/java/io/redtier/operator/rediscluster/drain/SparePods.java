@@ -74,7 +74,7 @@ record SparePods(Set<String> inSync, Set<String> unready) {
     private static boolean mayHoldUniqueWrites(RedisCluster cluster, NodeView node) {
         boolean unknown = node.state() == NodeView.State.UNREACHABLE || node.state() == NodeView.State.FOREIGN;
         return unknown
-                ? !ClusterSpec.isPersistent(cluster)
+                ? !ClusterSpec.isDurable(cluster)
                 : node.isPrimary() && node.data().keys() > 0;
     }
 

@@ -20,7 +20,7 @@ public final class LostCaches {
      * @param observed the Redis nodes before the steps
      */
     public static List<String> of(RedisCluster cluster, ClusterObservation observed, List<Step> done) {
-        if (ClusterSpec.isPersistent(cluster)) {
+        if (ClusterSpec.isDurable(cluster)) {
             return List.of();
         }
         return done.stream()

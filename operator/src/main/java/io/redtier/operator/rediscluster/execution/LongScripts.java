@@ -117,8 +117,7 @@ public class LongScripts {
             RedisCluster cluster, PodRef pod, boolean unsaved, Busy busy, State state, ClusterCredentials credentials) {
         if (killer.kill(pod, credentials)) {
             state.busy.put(pod.uid(), new Busy(busy.since(), true, busy.copied()));
-        } else if (busy.copied()
-                || !unsaved && cluster.getSpec().getPersistence().getMode() == PersistenceMode.AppendOnly) {
+        } else if (busy.copied() || !unsaved && PersistenceMode.inEffect(cluster) == PersistenceMode.AppendOnly) {
             // Redis writes down and replicates what a script did as a whole, at its end.
             killer.restart(pod, credentials);
             state.busy.remove(pod.uid());
@@ -137,7 +136,7 @@ public class LongScripts {
                     pod.name()
                             + " is blocked by a script that has written data, and holds the only copy of its data."
                             + " Wait for the script to finish. Only a restart of the pod ends it sooner, and erases "
-                            + (ClusterSpec.isPersistent(cluster) ? "all writes since the last snapshot" : "all data"));
+                            + (ClusterSpec.isDurable(cluster) ? "all writes since the last snapshot" : "all data"));
         }
     }
 

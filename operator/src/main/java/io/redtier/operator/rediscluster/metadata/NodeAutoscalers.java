@@ -87,7 +87,7 @@ public final class NodeAutoscalers {
      */
     private static Map<String, String> annotations(RedisCluster cluster, String component) {
         if (component.equals(Labels.SENTINEL)
-                || (ClusterSpec.isPersistent(cluster) && cluster.getSpec().getReplicas() > 0)) {
+                || (ClusterSpec.isDurable(cluster) && cluster.getSpec().getReplicas() > 0)) {
             return Map.of(SAFE_VOLUMES, RUN_VOLUME);
         }
         if (isReplicatedCache(cluster) && !isProtectedByUser(cluster)) {
@@ -125,6 +125,6 @@ public final class NodeAutoscalers {
         List<String> volumes = List.of(given.getOrDefault(SAFE_VOLUMES, "").split(","));
         return "true".equals(given.get(SAFE_TO_EVICT))
                 || (volumes.contains(RUN_VOLUME)
-                        && (ClusterSpec.isPersistent(cluster) || volumes.contains(ClusterNames.DATA_VOLUME)));
+                        && (ClusterSpec.isDurable(cluster) || volumes.contains(ClusterNames.DATA_VOLUME)));
     }
 }

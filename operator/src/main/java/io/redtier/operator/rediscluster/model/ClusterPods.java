@@ -175,7 +175,8 @@ public record ClusterPods(
                 new PodPlacement(
                         Optional.ofNullable(pod.getSpec().getNodeName()).orElse(""),
                         zone,
-                        pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, "")));
+                        pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, "")),
+                DataVolumes.isMissingIn(pod.getSpec()));
     }
 
     private static boolean isRunning(Pod pod, String container) {

@@ -54,8 +54,18 @@ public final class ClusterSpec {
         return hasSentinels(cluster) && cluster.getSpec().getReplicas() == 0;
     }
 
+    /** Returns whether the spec asks for volumes, so that any pod may have one. */
     public static boolean isPersistent(RedisCluster cluster) {
         return cluster.getSpec().getPersistence().getMode() != PersistenceMode.None;
+    }
+
+    /** Returns whether every pod keeps its data on a volume. */
+    public static boolean isDurable(RedisCluster cluster) {
+        return PersistenceMode.inEffect(cluster) != PersistenceMode.None;
+    }
+
+    public static boolean isAddingPersistence(RedisCluster cluster) {
+        return isPersistent(cluster) && !isDurable(cluster);
     }
 
     /** Whether a pod that does not run now may have data later, which nobody else has. */
@@ -209,6 +219,7 @@ public final class ClusterSpec {
                 cluster.getSpec().getReplicas(),
                 Durations.parse(nodeTimeout).toMillis(),
                 keepsData(cluster),
+                isAddingPersistence(cluster),
                 evictsAnyKey(cluster),
                 approved(cluster));
     }

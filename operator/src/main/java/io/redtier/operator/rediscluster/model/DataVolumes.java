@@ -1,12 +1,16 @@
 package io.redtier.operator.rediscluster.model;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.plan.NodeView;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which volumes do not count as a copy of the data. A volume that is not loadable loses its data with the
@@ -22,6 +26,19 @@ public final class DataVolumes {
      * @param volume name of the PersistentVolume
      */
     public record DeletedClaim(String pod, String name, String uid, String volume) {}
+
+    /** Returns whether a pod keeps Redis's files in an emptyDir, and not on a PersistentVolume. */
+    public static boolean isMissingIn(PodSpec pod) {
+        return pod.getVolumes().stream()
+                .anyMatch(volume -> ClusterNames.DATA_VOLUME.equals(volume.getName()) && volume.getEmptyDir() != null);
+    }
+
+    /** Returns the Redis pods without a PersistentVolume. */
+    public static Stream<Pod> podsWithout(Collection<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> Labels.REDIS.equals(pod.getMetadata().getLabels().get(Labels.COMPONENT)))
+                .filter(pod -> isMissingIn(pod.getSpec()));
+    }
 
     /** Returns why a restart of Redis would not restore the node's data from its volume; empty if it would. */
     public static Optional<String> whyNotLoadable(NodeView node) {

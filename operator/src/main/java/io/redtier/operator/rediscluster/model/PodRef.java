@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.plan.PodPlacement;
  * @param unused whether it has a claim that has no volume yet, so that it has never run with one
  * @param terminating whether it is being deleted
  * @param roleLabel value of the role label; empty when it has none
+ * @param ephemeral whether it keeps Redis's files in an emptyDir
  */
 public record PodRef(
         String name,
@@ -22,7 +23,21 @@ public record PodRef(
         boolean unused,
         boolean terminating,
         String roleLabel,
-        PodPlacement placement) {
+        PodPlacement placement,
+        boolean ephemeral) {
+
+    /** Creates a pod that is not known to lack a volume. */
+    public PodRef(
+            String name,
+            String uid,
+            String ip,
+            boolean running,
+            boolean unused,
+            boolean terminating,
+            String roleLabel,
+            PodPlacement placement) {
+        this(name, uid, ip, running, unused, terminating, roleLabel, placement, false);
+    }
 
     /** A pod that is wanted and does not exist. */
     public static PodRef absent(String name) {

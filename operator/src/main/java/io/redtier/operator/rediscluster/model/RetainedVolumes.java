@@ -71,6 +71,24 @@ public record RetainedVolumes(List<KeptVolume> all) {
                 .map(Integer::valueOf);
     }
 
+    /** Returns whether a claim was created for a pod of this RedisCluster, and not by an earlier one or by a user. */
+    public static boolean isCreatedBy(RedisCluster cluster, PersistentVolumeClaim claim) {
+        return ordinal(cluster, claim).isPresent()
+                && isMadeForPods(cluster, claim)
+                && !Instant.parse(claim.getMetadata().getCreationTimestamp())
+                        .isBefore(Instant.parse(cluster.getMetadata().getCreationTimestamp()));
+    }
+
+    /** Returns whether a claim comes from the template of a StatefulSet, and not from a user who supplies data. */
+    public static boolean isMadeForPods(RedisCluster cluster, PersistentVolumeClaim claim) {
+        return claim.getMetadata().getLabels() != null
+                && cluster.getMetadata()
+                        .getName()
+                        .equals(claim.getMetadata().getLabels().get(Labels.CLUSTER))
+                && claim.getSpec().getDataSource() == null
+                && claim.getSpec().getDataSourceRef() == null;
+    }
+
     /** How many pods it takes to see all data; 0 when there is none. */
     public int pods() {
         // A replica is noted as soon as it has copied all: one that never was has nothing that others lack.

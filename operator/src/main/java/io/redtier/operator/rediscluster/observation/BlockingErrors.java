@@ -3,6 +3,7 @@ package io.redtier.operator.rediscluster.observation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.StatusDetails;
@@ -23,6 +24,7 @@ import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
+import io.redtier.operator.rediscluster.persistence.EarlierVolumes;
 import io.redtier.operator.status.Brief;
 import io.redtier.operator.status.ServerRefusal;
 import java.net.HttpURLConnection;
@@ -30,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jboss.logging.Logger;
 
@@ -58,10 +61,12 @@ public final class BlockingErrors {
                     RefusedDirectives.describe(refused)
                             + ". Until then, only the users of this generation are applied"));
         }
-        return password.or(() -> ClusterPods.owned(cluster, context.getSecondaryResources(StatefulSet.class))
-                        .isEmpty()
-                ? RetainedVolumes.of(cluster, context).otherMode(cluster)
-                : Optional.empty());
+        Set<StatefulSet> sets = context.getSecondaryResources(StatefulSet.class);
+        return password.or(() -> ClusterPods.owned(cluster, sets).isEmpty()
+                        ? RetainedVolumes.of(cluster, context).otherMode(cluster)
+                        : Optional.empty())
+                .or(() -> EarlierVolumes.objection(
+                        cluster, sets, context.getSecondaryResources(PersistentVolumeClaim.class)));
     }
 
     /**

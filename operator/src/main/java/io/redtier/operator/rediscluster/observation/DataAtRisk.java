@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.observation;
 
+import io.redtier.crds.rediscluster.Mode;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.migration.model.Following;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
@@ -34,11 +35,11 @@ final class DataAtRisk {
         if (isReplica && (node.data().linkUp() || !Following.hasCopy(cluster))) {
             return Optional.empty();
         }
-        if (ClusterSpec.isPersistent(cluster)) {
+        if (ClusterSpec.isDurable(cluster)) {
             return DataVolumes.whyNotLoadable(node);
         }
-        // Who lets Redis drop any key when its memory is full relies on none.
-        if (ClusterSpec.evictsAnyKey(cluster)) {
+        // If Redis may evict any key, no key is needed. A user who adds persistence needs them all the same.
+        if (ClusterSpec.evictsAnyKey(cluster) && !ClusterSpec.isAddingPersistence(cluster)) {
             return Optional.empty();
         }
         if (node.isUp()) {
@@ -61,8 +62,12 @@ final class DataAtRisk {
     }
 
     private static String wayOut(RedisCluster cluster) {
-        if (ClusterSpec.isPersistent(cluster)) {
+        if (ClusterSpec.isDurable(cluster)) {
             return "Find the cause (kubectl logs), and raise spec.persistence.size if the volume is full";
+        }
+        if (ClusterSpec.isAddingPersistence(cluster) && cluster.getSpec().getMode() == Mode.Standalone) {
+            return "To keep that data, also set mode: Sentinel and replicas: 1. The replica then gets a volume and"
+                    + " takes over";
         }
         return ClusterSpec.isSharded(cluster)
                 ? "Set replicas: 1, and the rollout resumes automatically once the replicas are in"

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.redis;
 
 import io.redtier.operator.rediscluster.memory.ClusterMemory;
 import io.redtier.operator.rediscluster.memory.ClusterMemory.Slot;
+import io.redtier.operator.rediscluster.model.PodRef;
 import io.redtier.operator.rediscluster.model.RewriteRoom;
 import io.redtier.operator.rediscluster.plan.NodeIssue;
 import io.redtier.operator.rediscluster.plan.NodeStorage;
@@ -71,10 +72,14 @@ public final class AofRewrites {
         this.clock = clock;
     }
 
+    /** Returns whether a pod with a volume has no append-only file. The directive is read only if the spec asks for one. */
+    static boolean isTurnedOff(PodRef pod, ObservedNodeConfig readings) {
+        return !pod.ephemeral()
+                && "no".equals(readings.of(pod.name()).orElse(Map.of()).get(APPEND_ONLY));
+    }
+
     /** Records what a Redis node has reported, and returns its view with the state of its append-only file. */
-    NodeView observe(String clusterUid, NodeView node, Info info, ObservedNodeConfig readings) {
-        // The directive is read only if the spec asks for an append-only file.
-        boolean turnedOff = "no".equals(readings.of(node.pod()).orElse(Map.of()).get(APPEND_ONLY));
+    NodeView observe(String clusterUid, NodeView node, Info info, boolean turnedOff) {
         AofState file = pods(clusterUid)
                 .compute(node.uid(), (uid, before) -> (before == null ? Tracked.NEW : before).after(info, turnedOff))
                 .file();

@@ -224,8 +224,11 @@ public class TopologyObserver {
             Optional<NodeIssue> issue,
             ObservedNodeConfig readings) {
         readings.recordMemory(pod.name(), info.memory());
-        NodeView node =
-                aofRewrites.observe(credentials.clusterUid(), view(pod, State.UP, info.data(), issue), info, readings);
+        NodeView node = aofRewrites.observe(
+                credentials.clusterUid(),
+                view(pod, State.UP, info.data(), issue),
+                info,
+                AofRewrites.isTurnedOff(pod, readings));
         return transfers.observe(credentials.clusterUid(), node, info);
     }
 

@@ -264,8 +264,8 @@ final class ResizePass {
                         "Kubernetes cannot resize " + Listing.names(blocked.keySet()) + " (" + why
                                 + "). Redis keeps running. " + remedy));
         String names = String.join(", ", needingApproval.keySet());
-        String cost = ClusterSpec.isPersistent(subject.cluster()) ? "interrupt its clients" : "lose its keys";
-        String discards = ClusterSpec.isPersistent(subject.cluster()) ? "" : "all keys on " + names;
+        String cost = ClusterSpec.isDurable(subject.cluster()) ? "interrupt its clients" : "lose its keys";
+        String discards = ClusterSpec.isDurable(subject.cluster()) ? "" : "all keys on " + names;
         Optional<Problem> approval = needingApproval.values().stream()
                 .findFirst()
                 .map(room -> new Problem(

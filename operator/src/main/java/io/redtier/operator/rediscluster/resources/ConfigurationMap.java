@@ -2,6 +2,8 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUndefined;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
@@ -15,11 +17,14 @@ import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.AnnouncedHostnames;
 import io.redtier.operator.rediscluster.model.AppliedTopology;
 import io.redtier.operator.rediscluster.model.ClusterNames;
+import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
 import io.redtier.operator.rediscluster.model.IsolationFencing;
 import io.redtier.operator.rediscluster.model.PodIdentity;
 import io.redtier.operator.rediscluster.model.Restoration;
 import io.redtier.operator.rediscluster.model.UpgradeRecord;
+import io.redtier.operator.rediscluster.persistence.SetReplacement;
 import io.redtier.operator.rediscluster.plan.DownAfterStep;
 import io.redtier.operator.rediscluster.plan.SentinelSettings;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -93,7 +98,23 @@ public class ConfigurationMap extends OwnedResource<ConfigMap> {
     @Override
     protected ConfigMap desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         DesiredState state = input.state();
-        return desired(cluster, state.dataPods(), state.config());
+        ConfigMap map = desired(cluster, state.dataPods(), state.config());
+        if (ClusterSpec.isAddingPersistence(cluster)) {
+            map.getData().merge("start.env", podsWithoutVolume(cluster, context), String::concat);
+        }
+        return map;
+    }
+
+    /** Returns the variable of {@code has_volume} in volume.sh. New pods get no volume until their StatefulSet has claims. */
+    private static String podsWithoutVolume(RedisCluster cluster, Context<RedisCluster> context) {
+        boolean all = ClusterPods.redisSet(cluster, context.getSecondaryResources(StatefulSet.class))
+                .filter(set -> !SetReplacement.hasClaims(set))
+                .isPresent();
+        String uids = DataVolumes.podsWithout(context.getSecondaryResources(Pod.class))
+                .map(pod -> pod.getMetadata().getUid())
+                .sorted()
+                .collect(Collectors.joining(" "));
+        return "WITHOUT_VOLUME=\"" + (all ? "all" : uids) + "\"\n";
     }
 
     /**

@@ -4,13 +4,14 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.PersistenceSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.metadata.AddedMetadata;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
+import io.redtier.operator.rediscluster.model.DataVolumes;
+import io.redtier.operator.rediscluster.persistence.SetReplacement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,12 +44,16 @@ final class DataClaims {
                 .build());
     }
 
-    /** Kubernetes lets nobody change the templates of a StatefulSet that exists; its claims are changed one by one. */
-    static StatefulSet keep(StatefulSet desired, Context<RedisCluster> context) {
-        return keep(desired, context.getSecondaryResourcesAsStream(StatefulSet.class));
-    }
-
-    static StatefulSet keep(StatefulSet desired, Stream<StatefulSet> present) {
+    /**
+     * Returns {@code desired} with the claim templates that it can have. Those of an existing StatefulSet are immutable, so
+     * its claims are changed one by one. A pod template that is kept or rolled back may have no volume, and gets no claims.
+     *
+     * @param correctsClass whether another StorageClass is worth a {@link SetReplacement}
+     */
+    static StatefulSet keep(StatefulSet desired, Stream<StatefulSet> present, boolean correctsClass) {
+        if (DataVolumes.isMissingIn(desired.getSpec().getTemplate().getSpec())) {
+            desired.getSpec().setVolumeClaimTemplates(List.of());
+        }
         present.filter(set ->
                         set.getMetadata().getName().equals(desired.getMetadata().getName()))
                 .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())
@@ -56,7 +61,9 @@ final class DataClaims {
                 .ifPresent(before -> desired.getSpec().getVolumeClaimTemplates().forEach(claim -> {
                     claim.getMetadata().setLabels(before.getMetadata().getLabels());
                     claim.getMetadata().setAnnotations(before.getMetadata().getAnnotations());
-                    claim.getSpec().setStorageClassName(before.getSpec().getStorageClassName());
+                    if (!correctsClass) {
+                        claim.getSpec().setStorageClassName(before.getSpec().getStorageClassName());
+                    }
                     claim.getSpec()
                             .getResources()
                             .setRequests(before.getSpec().getResources().getRequests());

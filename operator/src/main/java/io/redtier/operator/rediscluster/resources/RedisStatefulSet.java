@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.resources;
 
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LifecycleBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -26,6 +27,7 @@ import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
+import io.redtier.operator.rediscluster.persistence.SetReplacement;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
 import io.redtier.operator.rediscluster.rollout.TemplateInputs;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
@@ -69,7 +71,7 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
     @Override
     protected StatefulSet desired(RedisCluster cluster, WorkflowInput input, Context<RedisCluster> context) {
         DesiredState state = input.state();
-        return DataClaims.keep(
+        StatefulSet desired = DataClaims.keep(
                 PodTemplates.choose(
                         DefaultRequests.add(
                                 desired(cluster, images.shortRepository(cluster), state.dataPods(), state.config()),
@@ -80,7 +82,23 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
                         TemplateInputs.ofRedis(context.getPrimaryResource(), state.config()),
                         input,
                         context),
-                context);
+                context.getSecondaryResourcesAsStream(StatefulSet.class),
+                ClusterSpec.isAddingPersistence(cluster));
+        if (PodTemplates.actual(desired, context).isEmpty()) {
+            // The planner has not seen these pods, and removes those that it can spare later.
+            int adopted = SetReplacement.replicasToAdopt(desired, context.getSecondaryResources(Pod.class));
+            desired.getSpec().setReplicas(Math.max(state.dataPods(), adopted));
+        }
+        return desired;
+    }
+
+    @Override
+    public StatefulSet update(
+            StatefulSet actual, StatefulSet desired, RedisCluster cluster, Context<RedisCluster> context) {
+        if (!SetReplacement.isNeeded(actual, desired)) {
+            return super.update(actual, desired, cluster, context);
+        }
+        return SetReplacement.makeRoomFor(desired, context.getClient()) ? create(desired, cluster, context) : actual;
     }
 
     /** The StatefulSet with the given number of pods, whose Redis starts with the given directives. */

@@ -141,7 +141,7 @@ final class ReplicaPlanner {
                         !other.equals(shard) && other.replicas().stream().allMatch(other::isInSync))
                 .toList();
         // For a moment the primary has the only copy: that is worth another machine, and not another zone.
-        boolean risky = spec.replicas() == 1 && !spec.persistent();
+        boolean risky = spec.replicas() == 1 && (!spec.persistent() || spec.addingPersistence());
         return ReplicaAntiAffinity.exchange(
                 node, shard.membersBut(node).toList(), others, risky ? ReplicaAntiAffinity.OTHER_MACHINE : 1);
     }

@@ -9,12 +9,25 @@ import java.util.stream.IntStream;
  * @param replicas number of replicas of each primary, 0 or more
  * @param nodeTimeoutMillis silence after which nodes take one of them for failed, in milliseconds
  * @param persistent whether data outlives a pod
+ * @param addingPersistence whether that holds only for some pods so far
  * @param evicts whether any key may be evicted when memory is full
  * @param approved the {@link io.redtier.operator.rediscluster.plan.ApprovalRequest} that a person has allowed; empty
  *     when none
  */
 public record ShardsSpec(
-        int shards, int replicas, long nodeTimeoutMillis, boolean persistent, boolean evicts, String approved) {
+        int shards,
+        int replicas,
+        long nodeTimeoutMillis,
+        boolean persistent,
+        boolean addingPersistence,
+        boolean evicts,
+        String approved) {
+
+    /** Creates a spec whose pods all have the same persistence. */
+    public ShardsSpec(
+            int shards, int replicas, long nodeTimeoutMillis, boolean persistent, boolean evicts, String approved) {
+        this(shards, replicas, nodeTimeoutMillis, persistent, false, evicts, approved);
+    }
 
     /** Number of pods in all. */
     public int pods() {
@@ -23,7 +36,7 @@ public record ShardsSpec(
 
     /** The same with another number of shards. */
     public ShardsSpec withShards(int count) {
-        return new ShardsSpec(count, replicas, nodeTimeoutMillis, persistent, evicts, approved);
+        return new ShardsSpec(count, replicas, nodeTimeoutMillis, persistent, addingPersistence, evicts, approved);
     }
 
     /**
@@ -38,7 +51,8 @@ public record ShardsSpec(
                 ? this
                 : IntStream.of(shards, owners)
                         .filter(count -> count > 0 && 2 * count <= current)
-                        .mapToObj(count -> new ShardsSpec(count, 1, nodeTimeoutMillis, persistent, evicts, approved))
+                        .mapToObj(count -> new ShardsSpec(
+                                count, 1, nodeTimeoutMillis, persistent, addingPersistence, evicts, approved))
                         .findFirst()
                         .orElse(this);
     }

@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.storage;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -9,13 +10,13 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
-import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.status.ServerRefusal;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -42,8 +43,13 @@ public final class UnboundClaims {
 
     /** @param set the one of the data pods, if there is any */
     static Outdated choose(RedisCluster cluster, Optional<StatefulSet> set, Collection<PersistentVolumeClaim> claims) {
-        if (!ClusterSpec.isPersistent(cluster)) {
-            return Outdated.NOTHING;
+        if (!ClusterSpec.isDurable(cluster)) {
+            // The StatefulSet may have pods with the only copy of the data, so it is never deleted here.
+            return new Outdated(
+                    Optional.empty(),
+                    set.stream()
+                            .flatMap(present -> claims.stream().filter(claim -> isLeftOver(cluster, present, claim)))
+                            .toList());
         }
         String wanted = cluster.getSpec().getPersistence().getStorageClassName();
         List<PersistentVolumeClaim> ours = claims.stream()
@@ -56,7 +62,7 @@ public final class UnboundClaims {
         List<PersistentVolumeClaim> outdated = ours.stream()
                 .filter(UnboundClaims::isEmpty)
                 .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
-                .filter(claim -> isMadeForPods(cluster, claim))
+                .filter(claim -> RetainedVolumes.isMadeForPods(cluster, claim))
                 .filter(claim -> wanted == null
                         ? corrected || set.isEmpty()
                         : !wanted.equals(claim.getSpec().getStorageClassName()))
@@ -80,7 +86,7 @@ public final class UnboundClaims {
                 .sorted()
                 .collect(Listing.names());
         try {
-            remove(cluster, outdated, context);
+            remove(outdated, context);
         } catch (KubernetesClientException e) {
             return Optional.of(new BlockingError(
                     ConfigurationApplied.CLAIMS_NOT_REPLACED,
@@ -94,7 +100,7 @@ public final class UnboundClaims {
                 "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
     }
 
-    private static void remove(RedisCluster cluster, Outdated outdated, Context<RedisCluster> context) {
+    private static void remove(Outdated outdated, Context<RedisCluster> context) {
         KubernetesClient client = context.getClient();
         outdated.set().ifPresent(set -> client.resource(set)
                 .lockResourceVersion(set.getMetadata().getResourceVersion())
@@ -104,12 +110,13 @@ public final class UnboundClaims {
             client.resource(claim)
                     .lockResourceVersion(claim.getMetadata().getResourceVersion())
                     .delete();
-            // A claim is made together with its pod; without a volume that has never run.
-            String pod = ClusterNames.primary(cluster) + "-"
-                    + RetainedVolumes.ordinal(cluster, claim).orElseThrow();
+            // A pod that needs an unbound claim has never run.
             context.getSecondaryResourcesAsStream(Pod.class)
-                    .filter(waiting -> waiting.getMetadata().getName().equals(pod))
-                    .filter(waiting -> waiting.getSpec().getNodeName() == null)
+                    .filter(waiting -> waiting.getSpec().getVolumes().stream()
+                            .map(Volume::getPersistentVolumeClaim)
+                            .anyMatch(used -> used != null
+                                    && used.getClaimName()
+                                            .equals(claim.getMetadata().getName())))
                     .forEach(waiting -> client.resource(waiting)
                             .lockResourceVersion(waiting.getMetadata().getResourceVersion())
                             .delete());
@@ -120,13 +127,18 @@ public final class UnboundClaims {
         return claim.getSpec().getVolumeName() == null;
     }
 
-    /** Not one that a person has made to bring data along. */
-    private static boolean isMadeForPods(RedisCluster cluster, PersistentVolumeClaim claim) {
-        return claim.getMetadata().getLabels() != null
-                && cluster.getMetadata()
-                        .getName()
-                        .equals(claim.getMetadata().getLabels().get(Labels.CLUSTER))
-                && claim.getSpec().getDataSource() == null
-                && claim.getSpec().getDataSourceRef() == null;
+    /** Returns whether a claim without a volume precedes the StatefulSet that has added persistence, or has undone that. */
+    private static boolean isLeftOver(RedisCluster cluster, StatefulSet set, PersistentVolumeClaim claim) {
+        if (!isEmpty(claim)
+                || claim.isMarkedForDeletion()
+                || RetainedVolumes.ordinal(cluster, claim).isEmpty()) {
+            return false;
+        }
+        if (set.getSpec().getVolumeClaimTemplates().isEmpty()) {
+            return RetainedVolumes.isCreatedBy(cluster, claim);
+        }
+        return RetainedVolumes.isMadeForPods(cluster, claim)
+                && Instant.parse(claim.getMetadata().getCreationTimestamp())
+                        .isBefore(Instant.parse(set.getMetadata().getCreationTimestamp()));
     }
 }

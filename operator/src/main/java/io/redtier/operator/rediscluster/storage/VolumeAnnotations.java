@@ -58,7 +58,8 @@ public final class VolumeAnnotations {
                         .filter(Objects::nonNull)
                         .filter(count -> count > 0) // by hand; what the last pods held is not outdated
                         .findFirst();
-        if (replicas.isEmpty()) {
+        // While persistence is being added, a claim may be unused, or hold the data of an earlier RedisCluster.
+        if (replicas.isEmpty() || ClusterSpec.isAddingPersistence(cluster)) {
             return;
         }
         RetainedVolumes volumes =

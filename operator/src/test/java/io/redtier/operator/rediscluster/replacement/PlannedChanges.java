@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Drains every Kubernetes node of a healthy RedisCluster with replicas, during rolling updates, moves of pods, deletions of claims
- * and closed maintenance windows. A drain asks for evictions at any moment, also within a reconciliation. Mutable.
+ * Drains every Kubernetes node of a healthy RedisCluster with replicas, during rolling updates, moves of pods, deletions of claims,
+ * the addition of persistence and closed maintenance windows. A drain asks for evictions at any moment, also within a reconciliation. Mutable.
  *
  * <ul>
  *   <li>No shard and no acknowledged write is lost, which the {@link SimulatedCluster} checks.
@@ -49,7 +49,7 @@ public final class PlannedChanges {
     private final SimulatedKubernetes kubernetes;
     private final SimulatedNodes nodes;
     private final Random random;
-    private final boolean persistent;
+    private final RedisCluster cluster;
 
     /** The drain asks for evictions at one in this many moments. */
     private final int drainPause;
@@ -69,7 +69,7 @@ public final class PlannedChanges {
         this.model = model;
         this.kubernetes = model.kubernetes();
         this.random = random;
-        this.persistent = ClusterSpec.isPersistent(cluster);
+        this.cluster = cluster;
         this.changes = random.nextInt(3) == 0
                 ? List.of(pick(List.of(Change.MOVE, Change.CLAIM, Change.TEMPLATE)))
                 : List.of(Change.values());
@@ -120,7 +120,10 @@ public final class PlannedChanges {
         } else if (change == Change.MOVE) {
             kubernetes.misplaced = pick(random.nextBoolean() ? nodes.redisPods : nodes.allPods);
             log(kubernetes.misplaced + " has a better place");
-        } else if (change == Change.CLAIM && persistent) {
+        } else if (change == Change.CLAIM && !ClusterSpec.isPersistent(cluster)) {
+            log("persistence is added");
+            model.addPersistence();
+        } else if (change == Change.CLAIM && ClusterSpec.isDurable(cluster)) {
             String pod = pick(nodes.redisPods);
             log("the claim of " + pod + " is deleted");
             kubernetes.deletedClaims.add(pod);
@@ -157,6 +160,7 @@ public final class PlannedChanges {
     private boolean isFinished() {
         return state.isHealthy()
                 && !state.rollingOut()
+                && !ClusterSpec.isAddingPersistence(cluster)
                 && kubernetes.deletedClaims.isEmpty()
                 && nodes.pods().stream().filter(pod -> !pod.terminating()).count() == nodes.allPods.size();
     }

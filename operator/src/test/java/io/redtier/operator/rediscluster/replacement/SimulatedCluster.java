@@ -18,6 +18,9 @@ public interface SimulatedCluster {
 
     void changeTemplate();
 
+    /** Edits the spec, and changes the template so that new pods have a volume. */
+    void addPersistence();
+
     /** Continues the preStop hook of a pod, and returns whether the hook has ended. */
     boolean runPreStopHook(String pod, Duration elapsed);
 

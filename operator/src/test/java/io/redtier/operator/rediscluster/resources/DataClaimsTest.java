@@ -20,10 +20,10 @@ class DataClaimsTest {
         RedisCluster larger = Specs.persistent();
         larger.getSpec().getPersistence().setSize(new Quantity("2Gi"));
 
-        StatefulSet kept = DataClaims.keep(statefulSet(larger), Stream.of(present));
+        StatefulSet kept = DataClaims.keep(statefulSet(larger), Stream.of(present), false);
 
         assertThat(template(kept)).isEqualTo(template(present));
-        assertThat(template(DataClaims.keep(statefulSet(larger), Stream.empty()))
+        assertThat(template(DataClaims.keep(statefulSet(larger), Stream.empty(), false))
                         .getMetadata()
                         .getLabels())
                 .as("a new one")

@@ -22,7 +22,7 @@ record AccidentStarts(ModelCluster model) {
 
     /** Holds back a server whose container has just started. */
     void begin(ModelServer server) {
-        if (model.isLarge() && model.spec.persistent()) {
+        if (model.isLarge() && model.hasVolume(server)) {
             boolean waits =
                     server.files.isMarked() && !server.slots.isEmpty() && model.servers.size() > model.spec.shards();
             server.running = false;

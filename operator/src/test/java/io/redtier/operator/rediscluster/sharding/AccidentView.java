@@ -161,7 +161,10 @@ final class AccidentView {
 
     ShardsView of(ModelCluster model) {
         ShardsView view = new ShardsView(model.view().nodes().stream()
-                .map(node -> node(node, model.servers.get(node.node().ordinal()), model.spec.persistent()))
+                .map(node -> {
+                    ModelServer server = model.servers.get(node.node().ordinal());
+                    return node(node, server, model.hasVolume(server));
+                })
                 .toList());
         stopped = stopped.after(view, now);
         return new ShardsView(view.nodes(), view.blocked(), stopped.overdue(PERIOD.multipliedBy(GRACE_PERIODS), now));

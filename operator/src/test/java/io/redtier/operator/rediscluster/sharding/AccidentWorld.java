@@ -13,6 +13,7 @@ import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Step;
 import io.redtier.operator.rediscluster.replacement.PlannedChanges;
 import io.redtier.operator.rediscluster.replacement.SimulatedKubernetes;
+import io.redtier.operator.rediscluster.replacement.SimulatedPersistence;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.sharding.ShardStep.AddSlots;
 import io.redtier.operator.rediscluster.sharding.ShardStep.Attach;
@@ -193,6 +194,14 @@ final class AccidentWorld {
         model = model.as(ClusterSpec.shards(cluster));
     }
 
+    /** Each pod gets its volume when it is replaced. */
+    void addPersistence() {
+        log.add("the user adds persistence");
+        SimulatedPersistence.add(cluster);
+        model.servers.forEach(server -> server.predatesVolumes = true);
+        model = model.as(ClusterSpec.shards(cluster));
+    }
+
     /** Approves one of the requests in the status; returns whether there was one. The annotation is never removed. */
     boolean approve() {
         List<ApprovalRequest> requests = state.plan().problems().stream()
@@ -252,6 +261,12 @@ final class AccidentWorld {
         demoted.clear();
         ClusterObservation observation = ShardedObservation.of(cluster, nodes, model.servers.size(), false);
         state = kubernetes.decide(observation, view.readyPods(model), request.map(FailoverRequest::pod));
+        SimulatedPersistence.report(
+                cluster,
+                state,
+                name -> NodeView.ordinalOf(name) < model.servers.size() && model.hasVolume(pods.named(name)),
+                name -> model.hasVolume(pods.named(name))
+                        && !pods.named(name).files.isRewriting());
         boolean budgetsChanged = kubernetes.updateBudgets(state);
         if (state.takesWrites() && demoted.isEmpty()) {
             Slots writable = view.writable(model);

@@ -38,10 +38,15 @@ final class Accidents {
                     server.side = 2;
                 });
             case 7 -> onNode(node, "returns", this::recover);
-            case 8 ->
-                world.fault(
-                        "the volume of shop-" + pod.ordinal + " fills up",
-                        () -> pod.diskFull = world.model.spec.persistent());
+            case 8 -> {
+                if (world.model.spec.persistent()) {
+                    world.fault(
+                            "the volume of shop-" + pod.ordinal + " fills up",
+                            () -> pod.diskFull = world.model.hasVolume(pod));
+                } else {
+                    world.addPersistence();
+                }
+            }
             case 9 -> world.fault("shop-" + pod.ordinal + " is deleted", () -> replace(pod));
             case 10 ->
                 world.fault("shop-" + pod.ordinal + " is deleted with its volume", () -> {
@@ -75,7 +80,7 @@ final class Accidents {
     /** Replaces a primary while its replica writes its first append-only file after a full sync, and crashes that replica. */
     private void crashInFirstRewrite(ModelServer replica) {
         ModelServer primary = world.model.byId(replica.primaryId);
-        if (primary == null || !world.model.spec.persistent()) {
+        if (primary == null || !world.model.hasVolume(replica)) {
             return;
         }
         restart(replica);
@@ -197,10 +202,11 @@ final class Accidents {
     void replace(ModelServer server) {
         if (server.side == 0) {
             int node = server.machine;
+            boolean pinned = world.model.hasVolume(server);
             world.model.restart(server.ordinal, false);
             world.view.started(server);
             new AccidentStarts(world.model).begin(server);
-            server.machine = world.model.spec.persistent() ? node : server.machine;
+            server.machine = pinned ? node : server.machine;
         }
     }
 

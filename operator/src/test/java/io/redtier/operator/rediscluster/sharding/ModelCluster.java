@@ -78,6 +78,10 @@ public final class ModelCluster {
         servers.subList(pods, servers.size()).clear();
     }
 
+    boolean hasVolume(ModelServer server) {
+        return spec.persistent() && !server.predatesVolumes;
+    }
+
     boolean isLarge() {
         return rewritePeriods > 0;
     }
@@ -97,7 +101,7 @@ public final class ModelCluster {
         servers.get(i).foreign = false;
         servers.get(i).terminating = false;
         servers.get(i).uid = "";
-        if (!spec.persistent()) {
+        if (!hasVolume(servers.get(i))) {
             servers.get(i).beginAnew(newId());
         }
         rememberWhatIsLeft();
@@ -109,6 +113,7 @@ public final class ModelCluster {
         ModelServer server = servers.get(i);
         server.uid = "u" + i + "-" + ++lastUid;
         server.outdated = false;
+        server.predatesVolumes = false;
         server.machine = lastUid % 3;
         server.ip = sameAddress ? server.ip : newIp();
         server.running = true;

@@ -33,6 +33,8 @@ public final class ModelServer {
 
     /** Whether the pod was created from an earlier template. */
     boolean outdated;
+    /** Whether the pod was created before persistence was added. */
+    boolean predatesVolumes;
     /** Whether the operator finds somebody else at its address, or is refused. */
     public boolean foreign;
 

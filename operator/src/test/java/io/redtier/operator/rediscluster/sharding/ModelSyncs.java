@@ -36,7 +36,7 @@ record ModelSyncs(ModelCluster model) {
             replica.incoming = primary.files.isRewriting() ? null : primary.data.clone();
             return;
         }
-        replica.files.synced(replica.incoming, model.spec.persistent() ? model.rewritePeriods : 0);
+        replica.files.synced(replica.incoming, model.hasVolume(replica) ? model.rewritePeriods : 0);
         replica.incoming = null;
         ModelTime.catchUp(replica, primary);
     }

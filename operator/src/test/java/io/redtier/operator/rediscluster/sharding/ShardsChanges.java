@@ -37,6 +37,12 @@ record ShardsChanges(AccidentWorld world, Accidents accidents) implements Simula
         world.model.servers.forEach(server -> server.outdated = true);
     }
 
+    @Override
+    public void addPersistence() {
+        world.addPersistence();
+        changeTemplate();
+    }
+
     /** As hand-over.sh, which prefers a replica that has written its first append-only file. */
     @Override
     public boolean runPreStopHook(String pod, Duration elapsed) {

@@ -178,7 +178,13 @@ final class Accidents {
             case 9 -> act("power off" + onMachine, () -> tier.powerOff(machine));
             case 10, 11 -> act("restore" + onMachine, () -> restore(machine));
             case 12 -> act("evict from" + onMachine, () -> on(machine).forEach(pod -> pod.terminating = true));
-            case 13 -> toPod("fill the disk of", this::fillDisk);
+            case 13 -> {
+                if (ClusterSpec.isPersistent(cluster)) {
+                    toPod("fill the disk of", Accidents::fillDisk);
+                } else {
+                    act("add persistence", operator::addPersistence);
+                }
+            }
             case 14 -> toPod("delete the volume of", Accidents::deleteVolume);
             case 15 -> act("stop the operator", operator::stop);
             case 16 -> act("start the operator", operator::start);
@@ -234,8 +240,8 @@ final class Accidents {
         machine.side = 0;
     }
 
-    private void fillDisk(Pod pod) {
-        if (pod instanceof RedisPod node && ClusterSpec.isPersistent(cluster)) {
+    private static void fillDisk(Pod pod) {
+        if (pod instanceof RedisPod node && node.persistent) {
             node.diskFull = true;
         }
     }
@@ -290,7 +296,8 @@ final class Accidents {
         for (int ticks = 1; ticks <= HEALING_TICKS; ticks++) {
             tick();
             if (operator.state()
-                    .filter(found -> found.isHealthy() && !found.rollingOut())
+                    .filter(found ->
+                            found.isHealthy() && !found.rollingOut() && !ClusterSpec.isAddingPersistence(cluster))
                     .isPresent()) {
                 tier.ledger.verify(tier.nodes.get(
                         operator.state().orElseThrow().primary().orElseThrow().ordinal()));

@@ -25,6 +25,7 @@ import io.redtier.operator.rediscluster.plan.Step.Replicate;
 import io.redtier.operator.rediscluster.plan.Step.Reset;
 import io.redtier.operator.rediscluster.plan.Switchover;
 import io.redtier.operator.rediscluster.replacement.SimulatedKubernetes;
+import io.redtier.operator.rediscluster.replacement.SimulatedPersistence;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate.Restart;
 import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.operator.rediscluster.status.ClusterConditions;
@@ -128,6 +129,12 @@ final class Operator {
         return tier.nodes.stream().filter(node -> text.contains(node.name)).toList();
     }
 
+    void addPersistence() {
+        SimulatedPersistence.add(cluster);
+        tier.addsVolumes = true;
+        tier.revision++;
+    }
+
     /** As the annotation that requests a switchover. */
     void requestSwitchover() {
         reconcile(Optional.of(lastPrimary));
@@ -147,6 +154,11 @@ final class Operator {
         histories.discards().forEach(tier.ledger::report);
         found.nodes().stream().filter(NodeView::isPrimary).forEach(node -> tier.ledger.observe(pod(node)));
         state = kubernetes.decide(found, tier.readyPods(), switchover);
+        SimulatedPersistence.report(
+                cluster,
+                state,
+                name -> tier.named(name) instanceof RedisPod node && node.persistent,
+                name -> tier.named(name) instanceof RedisPod node && node.persistent && !node.files.isRewriting());
         Plan plan = state.plan();
         RedisClusterStatus status = cluster.getStatus();
         status.setConditions(

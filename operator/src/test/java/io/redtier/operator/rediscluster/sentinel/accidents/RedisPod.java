@@ -41,7 +41,9 @@ final class RedisPod extends Pod {
     /** Files of a later version, which the start script has moved aside until the node is in sync. */
     final BitSet aside = new BitSet();
 
-    final boolean persistent;
+    /** Whether the pod has a volume. */
+    boolean persistent;
+
     final PodScripts scripts = new PodScripts(this);
 
     /** The major versions of the server, and of the server that wrote the files. */

@@ -45,6 +45,10 @@ final class Tier {
     int revision;
 
     int version = 7;
+
+    /** Whether persistence has been added, so that each new Redis pod gets a volume. */
+    boolean addsVolumes;
+
     boolean fencing;
     boolean operatorRuns = true;
 
@@ -199,6 +203,7 @@ final class Tier {
         pod.changedAt = now;
         if (pod instanceof RedisPod node) {
             node.version = version;
+            node.persistent |= addsVolumes;
         }
     }
 

@@ -42,6 +42,11 @@ record TierChanges(Tier tier, Operator operator, Runnable time) implements Simul
         tier.revision++;
     }
 
+    @Override
+    public void addPersistence() {
+        operator.addPersistence();
+    }
+
     /** As hand-over-sentinel.sh, which waits for the first sentinel that can promote a replica. */
     @Override
     public boolean runPreStopHook(String pod, Duration elapsed) {
