@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.connection.PodOwnership;
 import io.redtier.operator.migration.follow.FollowStep;
 import io.redtier.operator.migration.follow.RecordStore;
 import io.redtier.operator.rediscluster.adoption.AdoptionStep;
@@ -60,12 +61,13 @@ final class ResolvePhase {
                     .rescheduleAfter(adopted.retryAfter().get());
         }
         Set<Pod> pods = pass.context.getSecondaryResources(Pod.class);
-        if (ClusterPods.redisSet(cluster, pass.context.getSecondaryResources(StatefulSet.class))
-                .filter(set -> SetReplacement.isTransferringPods(set, pods, clock.instant()))
+        Optional<StatefulSet> redis =
+                ClusterPods.redisSet(cluster, pass.context.getSecondaryResources(StatefulSet.class));
+        if (redis.filter(set -> SetReplacement.isTransferringPods(set, pods, clock.instant()))
                 .isPresent()) {
             return UpdateControl.<RedisCluster>noUpdate().rescheduleAfter(SOON);
         }
-        PersistenceProgress.correction(cluster, pods)
+        PersistenceProgress.correction(cluster, PodOwnership.pods(redis.stream().toList(), pods))
                 .ifPresent(status -> report.correct(cluster, status, pass.context));
         Optional<RecordStore> source = FollowStep.records(cluster, pass.context);
         source.flatMap(records -> FollowStep.recall(cluster, records))

@@ -82,7 +82,7 @@ final class StatusDrafts {
                 cluster,
                 resolved.spec().window(),
                 maintained.state().observation().deferred()));
-        addPersistence(draft, cluster, observed, maintained.state());
+        addPersistence(draft, pass, observed, maintained.state());
         addPasswords(draft, pass, observed.access());
         addTls(draft, cluster, observed);
         ExternalAccessCondition.endpoint(cluster, observed.access(), pass.context)
@@ -116,10 +116,11 @@ final class StatusDrafts {
                 .flatMap(Optional::stream);
     }
 
-    private static void addPersistence(StatusDraft draft, RedisCluster cluster, Observed observed, ClusterState state) {
+    private static void addPersistence(StatusDraft draft, Reconciliation pass, Observed observed, ClusterState state) {
         ClusterPods pods = observed.pods();
         PersistenceProgress progress = PersistenceProgress.of(
-                cluster,
+                pass.cluster,
+                ClusterPods.redisSet(pass.cluster, pass.context.getSecondaryResources(StatefulSet.class)),
                 observed.nodes().nodes(),
                 name -> pods.ready().contains(name)
                         && pods.data().stream().noneMatch(pod -> pod.name().equals(name) && pod.ephemeral()));

@@ -68,10 +68,10 @@ public final class SetReplacement {
         if (set.isMarkedForDeletion()) {
             return set.hasFinalizer("orphan") && isRecent(set.getMetadata().getDeletionTimestamp(), now);
         }
-        return podsNamedAfter(set, pods)
+        return isRecent(set.getMetadata().getCreationTimestamp(), now)
+                && podsNamedAfter(set, pods)
                         .anyMatch(pod -> pod.getMetadata().getOwnerReferences().isEmpty()
-                                || (!pod.hasOwnerReferenceFor(set) && !pod.isMarkedForDeletion()))
-                && isRecent(set.getMetadata().getCreationTimestamp(), now);
+                                || (!pod.hasOwnerReferenceFor(set) && !pod.isMarkedForDeletion()));
     }
 
     private static boolean isRecent(String timestamp, Instant now) {
@@ -87,7 +87,7 @@ public final class SetReplacement {
                 .orElse(0);
     }
 
-    static Stream<Pod> podsNamedAfter(StatefulSet set, Collection<Pod> pods) {
+    private static Stream<Pod> podsNamedAfter(StatefulSet set, Collection<Pod> pods) {
         Pattern name = Pattern.compile(set.getMetadata().getName() + "-\\d{1,4}");
         return pods.stream()
                 .filter(pod -> name.matcher(pod.getMetadata().getName()).matches());

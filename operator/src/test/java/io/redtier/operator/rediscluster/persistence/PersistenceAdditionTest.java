@@ -20,6 +20,7 @@ import io.redtier.operator.rediscluster.model.DataVolumes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The decisions about the StatefulSet, the pods and the claims while persistence is being added. */
@@ -117,6 +118,27 @@ class PersistenceAdditionTest {
                 .contains(PersistenceMode.None);
         assertThat(PersistenceProgress.correction(cluster, List.of(pod(withClaims, 0))))
                 .isEmpty();
+    }
+
+    @Test
+    void persistenceIsNotInEffectWhileARollbackWouldRemoveTheVolumes() {
+        RedisCluster cluster = Specs.persistent();
+        cluster.setStatus(new RedisClusterStatus());
+        cluster.getStatus().setPersistence(PersistenceMode.None);
+
+        withClaims
+                .getMetadata()
+                .setAnnotations(Map.of(
+                        "redtier.io/proven-template",
+                        Serialization.asJson(withoutClaims.getSpec().getTemplate())));
+        assertThat(PersistenceProgress.of(cluster, Optional.of(withClaims), List.of(), pod -> true)
+                        .inEffect())
+                .isEqualTo(PersistenceMode.None);
+
+        withClaims.getMetadata().setAnnotations(Map.of());
+        assertThat(PersistenceProgress.of(cluster, Optional.of(withClaims), List.of(), pod -> true)
+                        .inEffect())
+                .isEqualTo(PersistenceMode.AppendOnly);
     }
 
     private Pod adopted(int ordinal) {

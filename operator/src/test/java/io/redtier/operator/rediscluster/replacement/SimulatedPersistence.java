@@ -8,6 +8,7 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.persistence.PersistenceProgress;
 import io.redtier.operator.rediscluster.plan.NodeView;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The edit that adds persistence, for both models. */
@@ -34,7 +35,7 @@ public final class SimulatedPersistence {
             return;
         }
         PersistenceMode mode = PersistenceProgress.of(
-                        cluster, state.nodes(), hasVolume.and(state.readyPods()::contains))
+                        cluster, Optional.empty(), state.nodes(), hasVolume.and(state.readyPods()::contains))
                 .inEffect();
         if (mode != PersistenceMode.None
                 && !state.nodes().stream().map(NodeView::pod).allMatch(hasFile)) {
