@@ -2,6 +2,7 @@ package io.redtier.operator.rediscluster.rollout;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.RedisCluster;
@@ -50,11 +51,17 @@ public record ReplacementCheck(
             return Optional.empty();
         }
         List<Pod> replaced = podsOf(actual);
+        // An edit that adds persistence also changes the claim templates, from which the pod gets its volume.
+        StatefulSet next = new StatefulSetBuilder(actual)
+                .editSpec()
+                .withVolumeClaimTemplates(wanted.getSpec().getVolumeClaimTemplates())
+                .endSpec()
+                .build();
         return replaced.isEmpty()
                 ? Optional.empty()
                 : PodAdmission.ofReplacing(
                         client,
-                        actual,
+                        next,
                         wanted.getSpec().getTemplate(),
                         actual.getSpec().getTemplate(),
                         replaced);

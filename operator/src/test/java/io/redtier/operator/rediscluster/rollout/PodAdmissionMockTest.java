@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.EventListBuilder;
 import io.fabric8.kubernetes.api.model.LimitRangeList;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceQuotaListBuilder;
 import io.fabric8.kubernetes.api.model.Status;
@@ -63,6 +64,21 @@ class PodAdmissionMockTest {
 
         assertThat(check(proven).ofTemplate(wanted("2Gi"), proven)).contains(TOO_LARGE);
         assertThat(check(onTrial).ofStep(RESTART).orElseThrow()).contains(TOO_LARGE, "spec.resources");
+    }
+
+    @Test
+    void checksAPodWithTheClaimThatTheEditAdds() throws Exception {
+        quota("8Gi");
+        dryRun(409, "pods \"shop-0\" already exists");
+        StatefulSet persistent = wanted("2Gi");
+        persistent
+                .getSpec()
+                .setVolumeClaimTemplates(
+                        List.of(Serialization.unmarshal("metadata: {name: data}", PersistentVolumeClaim.class)));
+
+        assertThat(check(proven).ofTemplate(persistent, proven)).isEmpty();
+
+        assertThat(server.getLastRequest().getUtf8Body()).contains("\"claimName\":\"data-shop-0\"");
     }
 
     @Test
