@@ -188,6 +188,7 @@ class OfflineVerdictsMockTest {
             List<Finding> findings = report.findings().stream()
                     .filter(finding ->
                             (policy.kind() + " " + policy.namespace() + "/" + policy.name()).equals(finding.object()))
+                    .map(OfflineVerdictsMockTest::asByTheOperator)
                     .toList();
             world.eventually("the same verdict on " + policy.json(), () -> compare(findings, status(policy)));
             verdicts.merge(condition(status(policy), "Accepted").getReason(), 1, Integer::sum);
@@ -199,6 +200,21 @@ class OfflineVerdictsMockTest {
                 .containsExactlyInAnyOrderElementsOf(
                         report.documents().stream().map(LOCAL::connect).toList()));
         policies.forEach(policy -> world.client().resource(generic(policy)).delete());
+    }
+
+    /** A quota on a Redis that evicts fails the check. The operator only warns, so that the limit stays in effect. */
+    private static Finding asByTheOperator(Finding finding) {
+        if (!finding.message().contains("may evict the usage of a quota")) {
+            return finding;
+        }
+        assertThat(finding.isError()).isTrue();
+        return new Finding(
+                Finding.Severity.warning,
+                finding.file(),
+                finding.line(),
+                finding.object(),
+                "AcceptedWithWarning",
+                finding.message());
     }
 
     private static void compare(List<Finding> findings, PolicyStatus status) {
