@@ -175,7 +175,8 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 1h to 365d, such as 30d
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -194,7 +195,8 @@ spec:
                         - message: use a duration from 5m (the time for all pods to
                             receive the new password) to 30d, such as 1h
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -346,8 +348,9 @@ spec:
                     - message: use a duration from 10s to 24h, such as 1m; with a
                         shorter time, an ordinary pod restart can lose data
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -402,8 +405,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -419,8 +423,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -612,7 +617,8 @@ spec:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -700,8 +706,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 7d, such as 2h
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -729,8 +736,9 @@ spec:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -814,8 +822,8 @@ spec:
                 - message: one of these directives is set by spec.memory; remove it
                     from config
                   messageExpression: '''remove %s from config; use spec.memory.maxMemory
-                    and spec.memory.policy instead''.format([[''maxmemory'', ''maxmemory-policy''].filter(d,
-                    d in self)])'
+                    (100Mi, not 100mb) and spec.memory.policy instead''.format([[''maxmemory'',
+                    ''maxmemory-policy''].filter(d, d in self)])'
                   rule: '![''maxmemory'', ''maxmemory-policy''].exists(d, d in self)'
                 - message: one of these directives is set by spec.persistence; remove
                     it from config
@@ -1177,8 +1185,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 7d, such as 2h
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -1815,8 +1824,9 @@ spec:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -1832,8 +1842,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -3218,7 +3229,8 @@ spec:
                         x-kubernetes-validations:
                         - message: use a duration from 1h to 365d, such as 30d
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -3239,7 +3251,8 @@ spec:
                         - message: use a duration from 5m (the time for all pods to
                             receive the new password) to 30d, such as 1h
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -3419,8 +3432,9 @@ spec:
                     - message: use a duration from 10s to 24h, such as 1m; with a
                         shorter time, an ordinary pod restart can lose data
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -3499,8 +3513,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 300s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -3518,8 +3533,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 10s to 24h, such as 60s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -3768,7 +3784,8 @@ spec:
                         - message: use a duration greater than zero, such as 500ms,
                             10s, 5m or 1h30m
                           messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                            ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                            ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                            days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                             ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                             % 3600 != 0 ? ''a number has at most five digits; use
                             %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -3879,8 +3896,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 7d, such as 2h
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -3916,8 +3934,9 @@ spec:
                     - message: use a duration from 1s to 5m, such as 5s or 15s; with
                         a shorter timeout, a brief network interruption causes a failover
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -4013,8 +4032,8 @@ spec:
                 - message: one of these directives is set by spec.memory; remove it
                     from config
                   messageExpression: '''remove %s from config; use spec.memory.maxMemory
-                    and spec.memory.policy instead''.format([[''maxmemory'', ''maxmemory-policy''].filter(d,
-                    d in self)])'
+                    (100Mi, not 100mb) and spec.memory.policy instead''.format([[''maxmemory'',
+                    ''maxmemory-policy''].filter(d, d in self)])'
                   rule: '![''maxmemory'', ''maxmemory-policy''].exists(d, d in self)'
                 - message: one of these directives is set by spec.persistence; remove
                     it from config
@@ -4454,8 +4473,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1m to 7d, such as 2h
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -5327,8 +5347,9 @@ spec:
                     - message: use a duration from 100ms to 5m, such as 5s (m is minutes,
                         ms milliseconds)
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -5346,8 +5367,9 @@ spec:
                     x-kubernetes-validations:
                     - message: use a duration from 1s to 1h, such as 10s
                       messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                        ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                        ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                        ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                        such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                        : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                         % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                         : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                       rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')

@@ -212,7 +212,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -245,7 +246,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -262,8 +264,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -289,7 +292,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -326,7 +330,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -356,7 +361,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -373,7 +379,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -405,7 +412,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -422,7 +430,8 @@ spec:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -506,8 +515,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -545,7 +555,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -751,8 +762,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -766,8 +778,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
@@ -809,7 +822,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -826,7 +840,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -880,8 +895,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
@@ -911,7 +927,8 @@ spec:
                           - message: use a duration of at least 1s, such as 1s or
                               1m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -933,8 +950,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -1912,7 +1930,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -1955,7 +1974,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -1974,8 +1994,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -2015,7 +2036,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2069,7 +2091,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2108,7 +2131,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2127,7 +2151,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2167,7 +2192,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2188,7 +2214,8 @@ spec:
                           - message: use a duration such as 0s, 500ms, 10s, 5m or
                               1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2309,8 +2336,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 5m (m is minutes, ms milliseconds)
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -2365,7 +2393,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2613,8 +2642,9 @@ spec:
                       - message: use a duration of at least 100ms, such as 500ms,
                           10s or 1m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -2630,8 +2660,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
@@ -2688,7 +2719,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2707,7 +2739,8 @@ spec:
                           - message: use a duration greater than zero, such as 500ms,
                               10s, 5m or 1h30m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2774,8 +2807,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration such as 0s, 500ms, 10s, 5m or 1h30m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: self.matches('^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$')
@@ -2820,7 +2854,8 @@ spec:
                           - message: use a duration of at least 1s, such as 1s or
                               1m
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -2845,8 +2880,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 1s, such as 30s or 5m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')

@@ -395,8 +395,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -503,7 +504,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number
@@ -1985,8 +1987,9 @@ spec:
                       x-kubernetes-validations:
                       - message: use a duration of at least 3s, such as 15s or 1m
                         messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                          ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
-                          ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                           % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
                           : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
                         rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
@@ -2148,7 +2151,8 @@ spec:
                           - message: use a duration of at least 100ms, such as 500ms,
                               10s or 5m (m is minutes, ms milliseconds)
                             messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
-                              ? ''use at most 3999d'' : !self.matches(''^[0-9]{6,10}m?s$'')
+                              ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use
+                              days, such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'')
                               ? '''' : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
                               % 3600 != 0 ? ''a number has at most five digits; use
                               %ds''.format([duration(self).getSeconds()]) : ''a number

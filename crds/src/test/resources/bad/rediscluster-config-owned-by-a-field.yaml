@@ -1,4 +1,4 @@
-# spec.config: Invalid value: remove ["maxmemory"] from config; use spec.memory.maxMemory and spec.memory.policy instead
+# spec.config: Invalid value: remove ["maxmemory"] from config; use spec.memory.maxMemory (100Mi, not 100mb) and spec.memory.policy instead
 apiVersion: redtier.io/v1alpha1
 kind: RedisCluster
 metadata:

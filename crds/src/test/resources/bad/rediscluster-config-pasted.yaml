@@ -1,5 +1,5 @@
 # spec.config: Invalid value: the names ["Loglevel"] are invalid; use lower-case names as in redis.conf, for example tcp-keepalive
-# spec.config: Invalid value: remove ["maxmemory", "maxmemory-policy"] from config; use spec.memory.maxMemory and spec.memory.policy instead
+# spec.config: Invalid value: remove ["maxmemory", "maxmemory-policy"] from config; use spec.memory.maxMemory (100Mi, not 100mb) and spec.memory.policy instead
 # spec.config: Invalid value: remove ["appendonly", "save", "dir"] from config; to keep the data, set spec.persistence: {mode: AppendOnly, size: 1Gi}
 # spec.config: Invalid value: remove ["requirepass", "masterauth"] from config; use spec.auth instead, which generates a password by default
 # spec.config: Invalid value: cluster-enabled is set by spec.mode; remove it from config

@@ -12,6 +12,7 @@ final class DurationRules {
 
     /** For an empty result, the API server reports the rule's fixed message. */
     private static final String HINT = "self.matches('^([4-9]|[1-9][0-9]+)[0-9]{3}d') ? 'use at most 3999d' :"
+            + " self.endsWith('w') ? 'use days, such as 7d' :"
             + " !self.matches('^[0-9]{6,10}m?s$') ? '' :"
             + " duration(self).getSeconds() < 100000 && duration(self).getSeconds() % 3600 != 0 ?"
             + " 'a number has at most five digits; use %ds'.format([duration(self).getSeconds()]) :"

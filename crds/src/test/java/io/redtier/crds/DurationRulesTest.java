@@ -18,6 +18,7 @@ class DurationRulesTest {
             ttl: 3999d23h59m59s                                                   |
             ttl: 0d                                                               | at least 100ms
             ttl: 4000d                                                            | use at most 3999d
+            ttl: 1w                                                               | such as 7d
             ttl: 1h1d                                                             | use a duration
             ttl: 1d, staleIfError: {freshFor: 23h59m}                             |
             ttl: 24h, staleIfError: {freshFor: 1d}                                | must be shorter than ttl

@@ -61,8 +61,8 @@ public final class ConfigRules {
             + " tcp-keepalive'.format([self.filter(k, !k.matches('" + NAME + "'))])";
     static final String MEMORY = "!" + MEMORY_LIST + NONE;
     static final String MEMORY_MESSAGE =
-            "'remove %s from config; use spec.memory.maxMemory and spec.memory.policy instead'.format([" + MEMORY_LIST
-                    + PRESENT;
+            "'remove %s from config; use spec.memory.maxMemory (100Mi, not 100mb) and spec.memory.policy instead'.format(["
+                    + MEMORY_LIST + PRESENT;
     static final String PERSISTENCE = "!" + PERSISTENCE_LIST + NONE;
     static final String PERSISTENCE_MESSAGE = "'remove %s from config; to keep the data, set spec.persistence:"
             + " {mode: AppendOnly, size: 1Gi}'.format([" + PERSISTENCE_LIST + PRESENT;

@@ -35,7 +35,7 @@ final class BrokenFields {
     }
 
     /** An API server writes the key of a map as {@code a.b} for the structure, and as {@code a[b]} for rules. */
-    private static String dotted(String path) {
+    static String dotted(String path) {
         return path.replace('[', '.').replace("]", "");
     }
 }

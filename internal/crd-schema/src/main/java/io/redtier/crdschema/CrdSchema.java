@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceSubresourc
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One version of a CustomResourceDefinition as an API server applies it: prunes unknown fields, fills in defaults,
@@ -113,6 +114,11 @@ public final class CrdSchema {
             rules.validate("", Correlation.of(schema, prepare(prepared), null), new BrokenFields(reported), causes);
         }
         return causes;
+    }
+
+    /** Returns what the schema tells users to write if the field at a path, or a field around it, is missing. */
+    public Optional<String> example(String path) {
+        return FieldExamples.of(schema, path);
     }
 
     /** The paths of the fields of {@code object} that {@link #admit} would prune; for strict field validation. */

@@ -78,7 +78,7 @@ final class SchemaCheck {
         unknownFields(manifest.json(), schema).stream()
                 .filter(field -> !rejected.contains(field))
                 .forEach(field -> warnings.add(finding(manifest, field, Severity.warning)));
-        MetadataCheck.complete(sent, manifest.namespace()).forEach(cause -> errors.add(error(manifest, cause)));
+        MetadataCheck.complete(sent, manifest.namespace()).forEach(cause -> errors.add(error(manifest, cause, schema)));
         List<Finding> hugeQuantities = ValueCheck.ofQuantities(manifest);
         if (!hugeQuantities.isEmpty()) {
             // The rules of the CRD would calculate with them.
@@ -91,7 +91,7 @@ final class SchemaCheck {
         } catch (InvalidObjectException e) {
             Stream.concat(e.causes().stream(), schema.hiddenViolations(sent, e.causes()).stream())
                     .distinct()
-                    .forEach(cause -> errors.add(error(manifest, cause)));
+                    .forEach(cause -> errors.add(error(manifest, cause, schema)));
             return Optional.empty();
         }
     }
@@ -138,7 +138,7 @@ final class SchemaCheck {
                 field.path(), severity, "UnknownField", "unknown field \"" + field.path() + "\"; " + remedy);
     }
 
-    private static Finding error(Manifest manifest, Cause cause) {
+    private static Finding error(Manifest manifest, Cause cause, CrdSchema schema) {
         boolean atRoot = cause.field().equals("<nil>");
         String message =
                 atRoot ? cause.message().replaceFirst("^Invalid value: (null: |\"\": )?", "") : cause.toString();
@@ -146,7 +146,18 @@ final class SchemaCheck {
         String field = atRoot ? message.replace("\"", "") : cause.field();
         return message.startsWith("some validation rules were not checked")
                 ? manifest.findingAt("", Severity.unchecked, "RulesSkipped", message)
-                : manifest.findingAt(field, Severity.error, cause.reason(), message + hint(cause));
+                : manifest.findingAt(
+                        field, Severity.error, cause.reason(), message + hint(cause) + example(cause, schema));
+    }
+
+    /** An API server names only the expected type or field, so a user would find the structure one level at a time. */
+    private static String example(Cause cause, CrdSchema schema) {
+        if (!cause.message().matches("(?s)Required value|.*must be of type (array|object): .*")) {
+            return "";
+        }
+        return cause.field().equals("spec.config")
+                ? "; set for example config: {timeout: \"300\"}"
+                : schema.example(cause.field()).map(text -> "; " + text).orElse("");
     }
 
     private static String hint(Cause cause) {

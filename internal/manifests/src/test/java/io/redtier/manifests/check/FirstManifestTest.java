@@ -120,6 +120,18 @@ class FirstManifestTest {
                         && finding.message().endsWith("set replicas: 1"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [{from: Header, name: X-User-Id}] | ip            | key: [{from: ClientIp}]
+            [{from: Header, name: X-User-Id}] | [ip]          | key: [{from: ClientIp}]
+            [{from: Header, name: X-User-Id}] | [{type: ip}]  | key: [{from: ClientIp}]
+            {limit: 100, window: 1m}          | 100/m         | rate: {limit: 100, window: 1m}
+            [{kind: Deployment, name: web}]   | [{name: web}] | targetRefs: [{kind: Deployment, name: web}]
+            """)
+    void aGuessedStructureGetsAValueToPaste(String right, String guessed, String example) {
+        assertThat(errors(LIMITS.replace(right, guessed))).anyMatch(error -> error.contains(example));
+    }
+
     private static List<String> errors(String yaml) {
         return check(yaml).findings().stream()
                 .filter(Finding::isError)

@@ -221,8 +221,8 @@ public final class PolicyStatuses {
         }
         if (!silent.isEmpty()) {
             return Enforced.NOT_REPORTED.with("no instance of " + Listing.names(silent.keySet())
-                    + " is reporting. To report, an instance must use the Redtier library, mount the"
-                    + " policy document and reach its Redis");
+                    + " is reporting. A pod needs the sidecar, which the label redtier.io/inject: \"true\" in its"
+                    + " template adds, or the Redtier library with the policy document. It must also reach its Redis");
         }
         if (complete.isEmpty() && !publishResults.isEmpty()) {
             return Enforced.SCALED_TO_ZERO.with(

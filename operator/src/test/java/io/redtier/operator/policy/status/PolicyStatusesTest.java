@@ -50,8 +50,8 @@ class PolicyStatusesTest {
                 "no instance of Deployment shop/catalog (revision " + REVISION
                         + "), StatefulSet shop/a-store (revision "
                         + document(STORE).revision()
-                        + ") is reporting. To report, an instance must use the Redtier library, mount the policy"
-                        + " document and reach its Redis");
+                        + ") is reporting. A pod needs the sidecar, which the label redtier.io/inject: \"true\" in its"
+                        + " template adds, or the Redtier library with the policy document. It must also reach its Redis");
         assertThat(status.getInstances().getSummary()).isEqualTo("0/0");
         assertThat(status.getObservedGeneration()).isEqualTo(5);
         assertThat(status.getDocuments())
