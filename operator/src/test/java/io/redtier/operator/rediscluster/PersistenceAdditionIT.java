@@ -4,6 +4,7 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -92,12 +93,21 @@ class PersistenceAdditionIT {
 
     @Test
     @Slow
-    void clusterModeKeepsItsKeysWithSnapshots() {
+    void clusterModeKeepsItsKeysAlthoughItsStatefulSetIsMissing() {
         String shards = COMMON + "mode: Cluster\nshards: 3\nreplicas: 1\n";
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "persist-shards", shards)) {
             shop.awaitHealthy();
             try (WritingApp app = WritingApp.ofShards(shop).start()) {
                 shop.apply(shards + SNAPSHOT);
+                eventually("the first claim exists").until(() -> !claims(shop).isEmpty());
+                // This is the state that an operator leaves if it is killed while it replaces the StatefulSet.
+                shop.client()
+                        .apps()
+                        .statefulSets()
+                        .inNamespace(shop.namespace())
+                        .withName("shop")
+                        .withPropagationPolicy(DeletionPropagation.ORPHAN)
+                        .delete();
                 awaitPersistence(shop, PersistenceMode.Snapshot);
                 app.awaitNothingLost();
             }

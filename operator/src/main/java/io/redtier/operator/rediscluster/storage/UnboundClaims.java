@@ -110,8 +110,9 @@ public final class UnboundClaims {
             client.resource(claim)
                     .lockResourceVersion(claim.getMetadata().getResourceVersion())
                     .delete();
-            // A pod that needs an unbound claim has never run.
+            // A pending pod that needs an unbound claim has never run.
             context.getSecondaryResourcesAsStream(Pod.class)
+                    .filter(waiting -> "Pending".equals(waiting.getStatus().getPhase()))
                     .filter(waiting -> waiting.getSpec().getVolumes().stream()
                             .map(Volume::getPersistentVolumeClaim)
                             .anyMatch(used -> used != null
