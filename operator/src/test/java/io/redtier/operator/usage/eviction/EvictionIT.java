@@ -107,7 +107,9 @@ class EvictionIT {
             evictor.round();
         }
 
-        assertThat(redis.keys("shop:near:*")).hasSizeBetween(140, 230);
+        // A fifth of about 1,000 values. Until the next measurement, 5% of the memory and one batch of 20 can be
+        // deleted.
+        assertThat(redis.keys("shop:near:*")).hasSizeBetween(110, 230);
     }
 
     @Test
