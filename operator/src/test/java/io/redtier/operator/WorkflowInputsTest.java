@@ -63,6 +63,8 @@ class WorkflowInputsTest {
                         // Reads the version of the object that it updates.
                         "OwnedResource.update",
                         "OwnedUpdate.apply",
+                        "RedisStatefulSet.update",
+                        "SetReplacement.makeRoomFor",
                         // Reads the operator's own namespace.
                         "ClientNetworkPolicy.desired");
     }

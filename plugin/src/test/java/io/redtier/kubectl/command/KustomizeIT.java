@@ -57,7 +57,7 @@ class KustomizeIT {
                   auth: {passwordSecretRef: {name: login, key: password}}
                 """);
 
-        assertThat(check(render(""))).contains("2 errors");
+        assertThat(check(render(""))).contains("4 errors");
         String renamed = render("references.yaml");
         assertThat(check(renamed)).contains(" 0 errors");
         assertThat(renamed).doesNotContain("name: login");

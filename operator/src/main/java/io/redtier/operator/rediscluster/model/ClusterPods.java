@@ -167,16 +167,23 @@ public record ClusterPods(
                 pod.getMetadata().getUid(),
                 Optional.ofNullable(pod.getStatus().getPodIP()).orElse(""),
                 isRunning(pod, container),
-                pod.getSpec().getVolumes().stream()
-                        .map(Volume::getPersistentVolumeClaim)
-                        .anyMatch(claim -> claim != null && unbound.contains(claim.getClaimName())),
+                storage(pod, unbound),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 pod.getMetadata().getLabels().getOrDefault(Labels.ROLE, ""),
                 new PodPlacement(
                         Optional.ofNullable(pod.getSpec().getNodeName()).orElse(""),
                         zone,
-                        pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, "")),
-                DataVolumes.isMissingIn(pod.getSpec()));
+                        pod.getMetadata().getLabels().getOrDefault(Labels.SHARD, "")));
+    }
+
+    private static PodRef.Storage storage(Pod pod, Set<String> unbound) {
+        if (DataVolumes.isMissingIn(pod.getSpec())) {
+            return PodRef.Storage.EMPTY_DIR;
+        }
+        boolean waits = pod.getSpec().getVolumes().stream()
+                .map(Volume::getPersistentVolumeClaim)
+                .anyMatch(claim -> claim != null && unbound.contains(claim.getClaimName()));
+        return waits ? PodRef.Storage.UNBOUND_CLAIM : PodRef.Storage.VOLUME;
     }
 
     private static boolean isRunning(Pod pod, String container) {

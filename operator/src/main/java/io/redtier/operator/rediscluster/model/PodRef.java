@@ -10,33 +10,26 @@ import io.redtier.operator.rediscluster.plan.PodPlacement;
  * @param uid of the pod; empty when there is no such pod
  * @param ip its address; empty while it has none
  * @param running whether its container runs
- * @param unused whether it has a claim that has no volume yet, so that it has never run with one
+ * @param storage where it keeps Redis's files
  * @param terminating whether it is being deleted
  * @param roleLabel value of the role label; empty when it has none
- * @param ephemeral whether it keeps Redis's files in an emptyDir
  */
 public record PodRef(
         String name,
         String uid,
         String ip,
         boolean running,
-        boolean unused,
+        Storage storage,
         boolean terminating,
         String roleLabel,
-        PodPlacement placement,
-        boolean ephemeral) {
+        PodPlacement placement) {
 
-    /** Creates a pod that is not known to lack a volume. */
-    public PodRef(
-            String name,
-            String uid,
-            String ip,
-            boolean running,
-            boolean unused,
-            boolean terminating,
-            String roleLabel,
-            PodPlacement placement) {
-        this(name, uid, ip, running, unused, terminating, roleLabel, placement, false);
+    public enum Storage {
+        /** A volume, or unknown because the pod is absent. */
+        VOLUME,
+        /** A claim that has no volume yet, so that the pod has never run with one. */
+        UNBOUND_CLAIM,
+        EMPTY_DIR
     }
 
     /** A pod that is wanted and does not exist. */
@@ -45,7 +38,16 @@ public record PodRef(
     }
 
     static PodRef absent(String name, boolean unused) {
-        return new PodRef(name, "", "", false, unused, false, "", PodPlacement.NONE);
+        return new PodRef(
+                name, "", "", false, unused ? Storage.UNBOUND_CLAIM : Storage.VOLUME, false, "", PodPlacement.NONE);
+    }
+
+    public boolean unused() {
+        return storage == Storage.UNBOUND_CLAIM;
+    }
+
+    public boolean ephemeral() {
+        return storage == Storage.EMPTY_DIR;
     }
 
     public int ordinal() {

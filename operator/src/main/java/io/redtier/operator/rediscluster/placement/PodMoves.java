@@ -64,7 +64,14 @@ record PodMoves(List<PodRef> peers, Map<String, String> zones, BiPredicate<PodRe
 
     private static List<Group> moved(List<Group> shards, PodRef pod, String node) {
         PodRef there = new PodRef(
-                pod.name(), "", "", true, false, false, pod.roleLabel(), new PodPlacement(node, "", pod.shardLabel()));
+                pod.name(),
+                "",
+                "",
+                true,
+                PodRef.Storage.VOLUME,
+                false,
+                pod.roleLabel(),
+                new PodPlacement(node, "", pod.shardLabel()));
         return shards.stream()
                 .map(shard -> new Group(
                         shard.name(),

@@ -152,6 +152,13 @@ class NodeSpreadTest {
 
     private static PodRef pod(String name, int ordinal, String node, String role, String shard) {
         return new PodRef(
-                name + "-" + ordinal, "u" + ordinal, "", true, false, false, role, new PodPlacement(node, "", shard));
+                name + "-" + ordinal,
+                "u" + ordinal,
+                "",
+                true,
+                PodRef.Storage.VOLUME,
+                false,
+                role,
+                new PodPlacement(node, "", shard));
     }
 }

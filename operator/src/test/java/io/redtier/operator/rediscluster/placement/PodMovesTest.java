@@ -37,7 +37,7 @@ class PodMovesTest {
                     "uid-" + i,
                     "10.0.0." + i,
                     true,
-                    false,
+                    PodRef.Storage.VOLUME,
                     false,
                     i == 0 ? "primary" : "replica",
                     new PodPlacement(machine, ALL.getOrDefault(machine, ""), "")));

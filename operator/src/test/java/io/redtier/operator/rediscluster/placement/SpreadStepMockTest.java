@@ -319,7 +319,7 @@ class SpreadStepMockTest {
                 "uid-" + ordinal,
                 "10.0.0.1",
                 true,
-                false,
+                PodRef.Storage.VOLUME,
                 false,
                 role,
                 new PodPlacement(node, "x", shard));

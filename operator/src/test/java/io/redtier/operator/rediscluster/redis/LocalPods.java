@@ -337,7 +337,14 @@ public final class LocalPods implements AutoCloseable {
         pods.forEach((name, pod) -> {
             if (name.contains("-sentinel-") == sentinels) {
                 refs.add(new PodRef(
-                        name, pod.uid(), pod.ip(), pod.process().isAlive(), false, false, "", PodPlacement.NONE));
+                        name,
+                        pod.uid(),
+                        pod.ip(),
+                        pod.process().isAlive(),
+                        PodRef.Storage.VOLUME,
+                        false,
+                        "",
+                        PodPlacement.NONE));
             }
         });
         return refs;

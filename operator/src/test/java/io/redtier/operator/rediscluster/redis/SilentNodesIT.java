@@ -74,7 +74,7 @@ class SilentNodesIT {
                         "u" + i,
                         network + (firstHost + i),
                         true,
-                        false,
+                        PodRef.Storage.VOLUME,
                         false,
                         "",
                         PodPlacement.NONE))
