@@ -134,7 +134,7 @@ class PersistenceAdditionIT {
 
             shop.apply(SENTINEL + UNKNOWN_CLASS);
             awaitPendingReplica(shop);
-            shop.apply(SENTINEL + APPEND_ONLY);
+            shop.apply(SENTINEL + UNKNOWN_CLASS.replace("fsat", "standard"));
             awaitPersistence(shop, PersistenceMode.AppendOnly);
             shop.awaitData(100);
         }

@@ -138,8 +138,12 @@ public final class UnboundClaims {
         if (set.getSpec().getVolumeClaimTemplates().isEmpty()) {
             return RetainedVolumes.isCreatedBy(cluster, claim);
         }
-        return RetainedVolumes.isMadeForPods(cluster, claim)
-                && Instant.parse(claim.getMetadata().getCreationTimestamp())
-                        .isBefore(Instant.parse(set.getMetadata().getCreationTimestamp()));
+        // Timestamps have whole seconds, so the StorageClass is compared too if the template names one.
+        String wanted =
+                set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getStorageClassName();
+        boolean otherClass = wanted != null && !wanted.equals(claim.getSpec().getStorageClassName());
+        boolean older = Instant.parse(claim.getMetadata().getCreationTimestamp())
+                .isBefore(Instant.parse(set.getMetadata().getCreationTimestamp()));
+        return RetainedVolumes.isMadeForPods(cluster, claim) && (otherClass || older);
     }
 }
