@@ -121,6 +121,11 @@ public final class CrdSchema {
         return FieldExamples.of(schema, path);
     }
 
+    /** Describes the nearest fields that have the name of an unknown one, each by its path and its own fields. */
+    public List<String> placesOf(UnknownField field) {
+        return MisplacedFields.of(schema, field);
+    }
+
     /** The paths of the fields of {@code object} that {@link #admit} would prune; for strict field validation. */
     public List<String> unknownFields(ObjectNode object) {
         return describeUnknownFields(object).stream().map(UnknownField::path).toList();

@@ -3,6 +3,7 @@ package io.redtier.kubectl.command;
 import io.redtier.kubectl.kube.ExitCode;
 import io.redtier.manifests.check.CheckOptions;
 import io.redtier.manifests.check.Report;
+import io.redtier.manifests.check.ValidSpecs;
 import io.redtier.manifests.read.Finding;
 import io.redtier.manifests.read.Finding.Severity;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private static List<String> lines(Report report, Result result) {
         List<String> lines = new ArrayList<>(ManifestFiles.lines(report));
+        lines.addAll(ValidSpecs.after(report.findings()));
         lines.add("Not checked without a cluster:");
         result.unknownOffline().forEach(topic -> lines.add("  - " + topic));
         lines.add(count(result.resources(), "resource") + " checked, " + count(result.skipped(), "other object")

@@ -50,8 +50,10 @@ final class DraftCheck {
     private static Optional<ClusterFacts> facts(Manifest manifest) {
         ObjectNode cluster = manifest.json().objectNode();
         cluster.putObject("metadata").put("namespace", manifest.namespace()).put("name", manifest.name());
-        cluster.withObject("/spec/memory")
-                .set("policy", manifest.json().at("/spec/memory").get("policy"));
+        // The message for the directive tells the user to move its value to the field.
+        JsonNode directive = manifest.json().at("/spec/config").get("maxmemory-policy");
+        JsonNode policy = manifest.json().at("/spec/memory").get("policy");
+        cluster.withObject("/spec/memory").set("policy", policy == null ? directive : policy);
         cluster.withObject("/spec/persistence")
                 .set("mode", manifest.json().at("/spec/persistence").get("mode"));
         try {

@@ -74,10 +74,10 @@ final class SchemaCheck {
         removeNulls(sent);
         CrdSchema schema = kind.schema();
         List<UnknownField> rejected = unknownFields(sent, schema);
-        rejected.forEach(field -> errors.add(finding(manifest, field, Severity.error)));
+        rejected.forEach(field -> errors.add(finding(manifest, field, schema, Severity.error)));
         unknownFields(manifest.json(), schema).stream()
                 .filter(field -> !rejected.contains(field))
-                .forEach(field -> warnings.add(finding(manifest, field, Severity.warning)));
+                .forEach(field -> warnings.add(finding(manifest, field, schema, Severity.warning)));
         MetadataCheck.complete(sent, manifest.namespace()).forEach(cause -> errors.add(error(manifest, cause, schema)));
         List<Finding> hugeQuantities = ValueCheck.ofQuantities(manifest);
         if (!hugeQuantities.isEmpty()) {
@@ -121,7 +121,7 @@ final class SchemaCheck {
         }
     }
 
-    private static Finding finding(Manifest manifest, UnknownField field, Severity severity) {
+    private static Finding finding(Manifest manifest, UnknownField field, CrdSchema schema, Severity severity) {
         String remedy;
         if (field.name().contains("{{")) {
             remedy = SyntaxErrors.TEMPLATE;
@@ -132,10 +132,18 @@ final class SchemaCheck {
         } else if (field.path().equals(field.name())) {
             remedy = Spelling.remedy(field.name(), List.of("apiVersion", "kind", "metadata", "spec"));
         } else {
-            remedy = field.known().isEmpty() ? "remove it" : Spelling.remedy(field.name(), field.known());
+            remedy = field.known().isEmpty() ? "remove it" : remedy(field, schema);
         }
         return manifest.findingAt(
                 field.path(), severity, "UnknownField", "unknown field \"" + field.path() + "\"; " + remedy);
+    }
+
+    private static String remedy(UnknownField field, CrdSchema schema) {
+        String here = Spelling.remedy(field.name(), field.known());
+        List<String> places = schema.placesOf(field);
+        return places.isEmpty() || Spelling.closest(field.name(), field.known()).isPresent()
+                ? here
+                : "did you mean " + String.join(" or ", places) + "? Otherwise " + here;
     }
 
     private static Finding error(Manifest manifest, Cause cause, CrdSchema schema) {

@@ -4,12 +4,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.commons.text.similarity.LevenshteinDistance;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /** Finds the word that a misspelled one probably means. Pure. */
 final class Spelling {
-
-    private static final LevenshteinDistance AT_MOST_TWO = new LevenshteinDistance(2);
 
     private Spelling() {}
 
@@ -27,8 +25,9 @@ final class Spelling {
                 .orElseGet(() -> "use one of " + String.join(", ", known));
     }
 
-    private static int distance(String one, String other) {
-        return AT_MOST_TWO.apply(plain(one), plain(other));
+    /** Returns -1 for another word. Two edits of a short word, as from path to rate, are no typing error. */
+    private static int distance(String written, String word) {
+        return new DamerauLevenshteinDistance(word.length() < 6 ? 1 : 2).apply(plain(written), plain(word));
     }
 
     private static String plain(String word) {

@@ -8,6 +8,8 @@ import io.redtier.manifests.read.SourceFile;
 import io.redtier.runtime.document.PolicyDocuments;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +132,56 @@ class FirstManifestTest {
             """)
     void aGuessedStructureGetsAValueToPaste(String right, String guessed, String example) {
         assertThat(errors(LIMITS.replace(right, guessed))).anyMatch(error -> error.contains(example));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            key: [             | burst: 9, key: [               | did you mean spec.limits.per-user.rate.burst? Otherwise use one of
+            key: [             | path: /login, key: [           | did you mean spec.limits.per-user.when.paths? Otherwise use one of
+            window: 1m         | window: 1m, algorithm: Sliding | did you mean spec.limits.per-user.algorithm? Otherwise use one of
+            keyPrefix: "shop:" | http: {}                       | did you mean spec.caches.NAME.http (with cacheMode, identityHeaders,
+            mode: Sentinel     | mode: Sentinel, maxMemory: 1Gi | did you mean spec.memory.maxMemory? Otherwise use one of
+            window: 1m         | widnow: 1m                     | did you mean window?
+            key: [             | kye: [                         | did you mean key?
+            checkout: {}       | checkout: {ttl: 5s}            | "; use one of clusterRef, fencing, lease
+            key: [             | phase: Ready, key: [           | "; use one of
+            """)
+    void aMisplacedFieldIsFoundWhereItBelongs(String right, String guessed, String remedy) {
+        assertThat(errors((REDIS.formatted(SPEC) + CACHES + LIMITS).replace(right, guessed)))
+                .anyMatch(error -> error.startsWith("unknown field") && error.contains(remedy));
+    }
+
+    @Test
+    void anEvictionPolicyAmongTheDirectivesIsCheckedAgainstTheLocks() {
+        String redis =
+                REDIS.formatted(SPEC.replace("replicas: 2", "replicas: 2, config: {maxmemory-policy: allkeys-lru}"));
+
+        assertThat(errors(redis + CACHES))
+                .anyMatch(error -> error.contains("spec.locks.checkout") && error.contains("allkeys-lru"));
+    }
+
+    @Test
+    void aGuessedStructureIsFollowedByOneValidSpecOfItsKind() {
+        String guessed = LIMITS.replace("limits:", "rules:");
+
+        assertThat(ValidSpecs.after(check(CACHES + guessed + "---\n" + guessed).findings()))
+                .startsWith("A valid RateLimitPolicy, to copy the fields that you need:", "  spec:")
+                .containsOnlyOnce("    limits:")
+                .doesNotContain("    locks:");
+        assertThat(ValidSpecs.after(check(LIMITS.replace("100", "-1")).findings()))
+                .isEmpty();
+    }
+
+    @Test
+    void theValidSpecsAreAcceptedTogether() {
+        String all = Stream.of(ResourceKind.values())
+                .map(kind -> "apiVersion: redtier.io/v1\nkind: " + kind + "\nmetadata: {name: shop}\nspec:\n"
+                        + ValidSpecs.of(kind).indent(2))
+                .collect(Collectors.joining("---\n"));
+        Report report = check(all);
+
+        assertThat(report.findings()).noneMatch(finding -> finding.isError() || finding.severity() == Severity.warning);
+        assertThat(report.documents()).hasSize(1);
     }
 
     private static List<String> errors(String yaml) {
