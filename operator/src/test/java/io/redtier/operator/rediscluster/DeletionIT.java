@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -49,14 +48,14 @@ class DeletionIT {
     void nothingIsLeftWhereVolumesAreToGoThoughRedisIsSilent() {
         ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "delete", SPEC);
         shop.awaitHealthy();
-        assertThat(claims(shop)).hasSize(1);
+        assertThat(shop.claims()).hasSize(1);
         kubernetes.faults().freeze(shop.namespace(), "shop-0");
 
         delete(shop);
 
         eventually("the RedisCluster, everything of it and its volumes are gone")
                 .atMost(GRACE.plus(LIMIT))
-                .untilAsserted(() -> assertThat(Stream.concat(left(shop), claims(shop).stream()))
+                .untilAsserted(() -> assertThat(Stream.concat(left(shop), shop.claims().stream()))
                         .extracting(object ->
                                 object.getKind() + " " + object.getMetadata().getName())
                         .isEmpty());
@@ -106,14 +105,6 @@ class DeletionIT {
                 .inNamespace(shop.namespace())
                 .withName("shop")
                 .delete();
-    }
-
-    private static List<PersistentVolumeClaim> claims(ClusterUnderTest shop) {
-        return shop.client()
-                .persistentVolumeClaims()
-                .inNamespace(shop.namespace())
-                .list()
-                .getItems();
     }
 
     private static Stream<? extends HasMetadata> left(ClusterUnderTest shop) {

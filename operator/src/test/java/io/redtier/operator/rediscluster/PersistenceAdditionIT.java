@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -99,7 +98,7 @@ class PersistenceAdditionIT {
             shop.awaitHealthy();
             try (WritingApp app = WritingApp.ofShards(shop).start()) {
                 shop.apply(shards + SNAPSHOT);
-                eventually("the first claim exists").until(() -> !claims(shop).isEmpty());
+                eventually("the first claim exists").until(() -> !shop.claims().isEmpty());
                 // This is the state that an operator leaves if it is killed while it replaces the StatefulSet.
                 shop.client()
                         .apps()
@@ -111,7 +110,7 @@ class PersistenceAdditionIT {
                 awaitPersistence(shop, PersistenceMode.Snapshot);
                 app.awaitNothingLost();
             }
-            assertThat(claims(shop)).hasSize(6);
+            assertThat(shop.claims()).hasSize(6);
         }
     }
 
@@ -130,7 +129,7 @@ class PersistenceAdditionIT {
             shop.awaitApplied();
             shop.awaitData(100);
             assertThat(uidOf(shop, primary)).isEqualTo(uid);
-            eventually("the unbound claims are deleted").until(() -> claims(shop), List::isEmpty);
+            eventually("the unbound claims are deleted").until(shop::claims, List::isEmpty);
 
             shop.apply(SENTINEL + UNKNOWN_CLASS);
             awaitPendingReplica(shop);
@@ -154,7 +153,7 @@ class PersistenceAdditionIT {
             try (Jedis redis = shop.connect("shop")) {
                 assertThat(redis.configGet("appendonly")).containsEntry("appendonly", "no");
             }
-            assertThat(claims(shop)).isEmpty();
+            assertThat(shop.claims()).isEmpty();
             assertThat(shop.status().getPersistence()).isEqualTo(PersistenceMode.None);
         }
     }
@@ -207,13 +206,5 @@ class PersistenceAdditionIT {
                 .require()
                 .getMetadata()
                 .getUid();
-    }
-
-    private static List<PersistentVolumeClaim> claims(ClusterUnderTest shop) {
-        return shop.client()
-                .persistentVolumeClaims()
-                .inNamespace(shop.namespace())
-                .list()
-                .getItems();
     }
 }

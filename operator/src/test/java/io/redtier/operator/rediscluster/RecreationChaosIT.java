@@ -3,7 +3,6 @@ package io.redtier.operator.rediscluster;
 import static io.redtier.operator.rediscluster.RecreationIT.SPEC;
 import static io.redtier.operator.rediscluster.RecreationIT.awaitNotes;
 import static io.redtier.operator.rediscluster.RecreationIT.awaitPods;
-import static io.redtier.operator.rediscluster.RecreationIT.claims;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +64,7 @@ class RecreationChaosIT {
                 awaitPods(shop, 2);
                 shop.awaitData(20);
             }
-            assertThat(claims(shop))
+            assertThat(shop.claims())
                     .allSatisfy(
                             claim -> assertThat(claim.getMetadata().getLabels()).doesNotContainKey(Labels.INSTANCE));
         }

@@ -4,7 +4,6 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -47,7 +46,7 @@ class RecreationIT {
             shop.write(20, 1);
             awaitNotes(shop, "Primary", 1);
             awaitNotes(shop, "Replica", 1);
-            assertThat(claims(shop))
+            assertThat(shop.claims())
                     .allSatisfy(claim -> assertThat(claim.getMetadata().getLabels())
                             .containsKey(Labels.CLUSTER)
                             .doesNotContainKey(Labels.INSTANCE));
@@ -119,14 +118,6 @@ class RecreationIT {
         return new ClusterUnderTest(kubernetes, namespace, spec);
     }
 
-    static List<PersistentVolumeClaim> claims(ClusterUnderTest shop) {
-        return shop.client()
-                .persistentVolumeClaims()
-                .inNamespace(shop.namespace())
-                .list()
-                .getItems();
-    }
-
     static void awaitPods(ClusterUnderTest shop, int count) {
         eventually(count + " nodes serve in " + shop.namespace())
                 .untilAsserted(() -> assertThat(shop.status().getNodes())
@@ -135,7 +126,7 @@ class RecreationIT {
     }
 
     static void awaitNotes(ClusterUnderTest shop, String state, int count) {
-        eventually(count + " volumes say that they hold: " + state).untilAsserted(() -> assertThat(claims(shop))
+        eventually(count + " volumes say that they hold: " + state).untilAsserted(() -> assertThat(shop.claims())
                 .extracting(claim -> claim.getMetadata().getAnnotations())
                 .filteredOn(notes -> notes != null
                         && notes.getOrDefault(VolumeNote.ANNOTATION, "").contains(" " + state + " "))

@@ -8,7 +8,6 @@ import io.redtier.crds.rediscluster.Phase;
 import io.redtier.load.Writer;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.testredis.Slow;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -97,21 +96,13 @@ class DeletedClaimChaosIT {
     }
 
     private static void awaitNewVolumes(ClusterUnderTest shop) {
-        eventually("no claim is being deleted").untilAsserted(() -> assertThat(claims(shop))
+        eventually("no claim is being deleted").untilAsserted(() -> assertThat(shop.claims())
                 .as("%s", shop.status().getConditions())
                 .noneMatch(PersistentVolumeClaim::isMarkedForDeletion));
         shop.awaitApplied();
     }
 
     private static void deleteClaims(ClusterUnderTest shop) {
-        claims(shop).forEach(claim -> shop.client().resource(claim).delete());
-    }
-
-    private static List<PersistentVolumeClaim> claims(ClusterUnderTest shop) {
-        return shop.client()
-                .persistentVolumeClaims()
-                .inNamespace(shop.namespace())
-                .list()
-                .getItems();
+        shop.claims().forEach(claim -> shop.client().resource(claim).delete());
     }
 }
