@@ -133,7 +133,7 @@ class PersistenceAdditionIT {
 
             shop.apply(SENTINEL + UNKNOWN_CLASS);
             awaitPendingReplica(shop);
-            shop.apply(SENTINEL + UNKNOWN_CLASS.replace("fsat", "standard"));
+            shop.apply(SENTINEL + APPEND_ONLY);
             awaitPersistence(shop, PersistenceMode.AppendOnly);
             shop.awaitData(100);
         }

@@ -30,6 +30,7 @@ import io.redtier.operator.rediscluster.model.InternalPasswords.Owner;
 import io.redtier.operator.rediscluster.persistence.SetReplacement;
 import io.redtier.operator.rediscluster.podtemplate.PodTemplateMerge;
 import io.redtier.operator.rediscluster.rollout.TemplateInputs;
+import io.redtier.operator.rediscluster.storage.UnboundClaims;
 import io.redtier.operator.rediscluster.tls.TlsDirectives;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,12 @@ public class RedisStatefulSet extends OwnedResource<StatefulSet> {
             desired.getSpec().setReplicas(Math.max(state.dataPods(), adopted));
         }
         return desired;
+    }
+
+    @Override
+    public StatefulSet create(StatefulSet desired, RedisCluster cluster, Context<RedisCluster> context) {
+        UnboundClaims.deleteBeforeNewSet(cluster, context.getClient());
+        return super.create(desired, cluster, context);
     }
 
     @Override

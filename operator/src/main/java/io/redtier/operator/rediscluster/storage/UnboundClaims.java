@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.storage;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -10,17 +11,19 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.RedisClusterConditions.ConfigurationApplied;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.model.BlockingError;
 import io.redtier.operator.rediscluster.model.ClusterNames;
 import io.redtier.operator.rediscluster.model.ClusterPods;
 import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.RetainedVolumes;
 import io.redtier.operator.status.ServerRefusal;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replaces PersistentVolumeClaims without a volume, so that a StorageClass can be corrected; also those that an earlier
@@ -47,8 +50,8 @@ public final class UnboundClaims {
             // The StatefulSet may have pods with the only copy of the data, so it is never deleted here.
             return new Outdated(
                     Optional.empty(),
-                    set.stream()
-                            .flatMap(present -> claims.stream().filter(claim -> isLeftOver(cluster, present, claim)))
+                    claims.stream()
+                            .filter(claim -> isLeftOver(cluster, set, claim))
                             .toList());
         }
         String wanted = cluster.getSpec().getPersistence().getStorageClassName();
@@ -100,50 +103,84 @@ public final class UnboundClaims {
                 "unbound PersistentVolumeClaims are being recreated from the spec: " + names));
     }
 
+    /**
+     * Deletes the unbound claims before a StatefulSet is created while persistence is being added. Afterwards, a claim with
+     * a wrong StorageClass would look like one of the default class. The caches may lack a claim that was just created.
+     */
+    public static void deleteBeforeNewSet(RedisCluster cluster, KubernetesClient client) {
+        if (!ClusterSpec.isAddingPersistence(cluster)) {
+            return;
+        }
+        String namespace = cluster.getMetadata().getNamespace();
+        Map<String, String> labels =
+                Map.of(Labels.CLUSTER, cluster.getMetadata().getName());
+        List<PersistentVolumeClaim> claims = client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withLabels(labels)
+                .list()
+                .getItems();
+        for (PersistentVolumeClaim claim :
+                choose(cluster, Optional.empty(), claims).claims()) {
+            // Nothing recreates the pod now, and after a failure the claim is still there to be found.
+            waitingFor(
+                            claim,
+                            client.pods()
+                                    .inNamespace(namespace)
+                                    .withLabels(labels)
+                                    .list()
+                                    .getItems())
+                    .forEach(pod -> deleteUnchanged(pod, client));
+            deleteUnchanged(claim, client);
+        }
+    }
+
     private static void remove(Outdated outdated, Context<RedisCluster> context) {
         KubernetesClient client = context.getClient();
-        outdated.set().ifPresent(set -> client.resource(set)
-                .lockResourceVersion(set.getMetadata().getResourceVersion())
-                .delete());
+        outdated.set().ifPresent(set -> deleteUnchanged(set, client));
         for (PersistentVolumeClaim claim : outdated.claims()) {
-            // The version: it is another one as soon as the claim has a volume.
-            client.resource(claim)
-                    .lockResourceVersion(claim.getMetadata().getResourceVersion())
-                    .delete();
-            // A pending pod that needs an unbound claim has never run.
-            context.getSecondaryResourcesAsStream(Pod.class)
-                    .filter(waiting -> "Pending".equals(waiting.getStatus().getPhase()))
-                    .filter(waiting -> waiting.getSpec().getVolumes().stream()
-                            .map(Volume::getPersistentVolumeClaim)
-                            .anyMatch(used -> used != null
-                                    && used.getClaimName()
-                                            .equals(claim.getMetadata().getName())))
-                    .forEach(waiting -> client.resource(waiting)
-                            .lockResourceVersion(waiting.getMetadata().getResourceVersion())
-                            .delete());
+            deleteUnchanged(claim, client);
+            waitingFor(claim, context.getSecondaryResources(Pod.class)).forEach(pod -> deleteUnchanged(pod, client));
         }
+    }
+
+    /** A claim has another resource version as soon as it is bound, and a pod as soon as it runs. */
+    private static void deleteUnchanged(HasMetadata object, KubernetesClient client) {
+        client.resource(object)
+                .lockResourceVersion(object.getMetadata().getResourceVersion())
+                .delete();
+    }
+
+    /** A pending pod that needs an unbound claim has never run. */
+    private static Stream<Pod> waitingFor(PersistentVolumeClaim claim, Collection<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> "Pending".equals(pod.getStatus().getPhase()))
+                .filter(pod -> pod.getSpec().getVolumes().stream()
+                        .map(Volume::getPersistentVolumeClaim)
+                        .anyMatch(used -> used != null
+                                && used.getClaimName()
+                                        .equals(claim.getMetadata().getName())));
     }
 
     private static boolean isEmpty(PersistentVolumeClaim claim) {
         return claim.getSpec().getVolumeName() == null;
     }
 
-    /** Returns whether a claim without a volume precedes the StatefulSet that has added persistence, or has undone that. */
-    private static boolean isLeftOver(RedisCluster cluster, StatefulSet set, PersistentVolumeClaim claim) {
+    /** Returns whether a claim without a volume comes from an earlier StatefulSet, while persistence is not in effect. */
+    private static boolean isLeftOver(RedisCluster cluster, Optional<StatefulSet> set, PersistentVolumeClaim claim) {
         if (!isEmpty(claim)
                 || claim.isMarkedForDeletion()
-                || RetainedVolumes.ordinal(cluster, claim).isEmpty()) {
+                || RetainedVolumes.ordinal(cluster, claim).isEmpty()
+                || !RetainedVolumes.isMadeForPods(cluster, claim)) {
             return false;
         }
-        if (set.getSpec().getVolumeClaimTemplates().isEmpty()) {
+        if (set.isEmpty()) {
+            return ClusterSpec.isAddingPersistence(cluster);
+        }
+        List<PersistentVolumeClaim> templates = set.get().getSpec().getVolumeClaimTemplates();
+        if (templates.isEmpty()) {
             return RetainedVolumes.isCreatedBy(cluster, claim);
         }
-        // Timestamps have whole seconds, so the StorageClass is compared too if the template names one.
-        String wanted =
-                set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getStorageClassName();
-        boolean otherClass = wanted != null && !wanted.equals(claim.getSpec().getStorageClassName());
-        boolean older = Instant.parse(claim.getMetadata().getCreationTimestamp())
-                .isBefore(Instant.parse(set.getMetadata().getCreationTimestamp()));
-        return RetainedVolumes.isMadeForPods(cluster, claim) && (otherClass || older);
+        String wanted = templates.getFirst().getSpec().getStorageClassName();
+        return wanted != null && !wanted.equals(claim.getSpec().getStorageClassName());
     }
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.TypedLocalObjectReference;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.redtier.crds.rediscluster.PersistenceMode;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.crds.rediscluster.RedisClusterStatus;
 import io.redtier.operator.Labels;
 import io.redtier.operator.rediscluster.Specs;
 import io.redtier.operator.rediscluster.storage.UnboundClaims.Outdated;
@@ -61,6 +64,50 @@ class UnboundClaimsTest {
                 .isEqualTo(Outdated.NOTHING);
         assertThat(UnboundClaims.choose(cluster, Optional.empty(), List.of(claim(0, "slow", "pv"), own)))
                 .isEqualTo(Outdated.NOTHING);
+    }
+
+    @Test
+    void whilePersistenceIsAddedUnboundClaimsAreDeletedBetweenTwoStatefulSets() {
+        startAddingPersistence();
+        PersistentVolumeClaim typo = claim(0, "fsat", null);
+        PersistentVolumeClaim restored = claim(2, "fsat", null);
+        restored.getSpec().setDataSource(new TypedLocalObjectReference(null, "VolumeSnapshot", "monday"));
+        PersistentVolumeClaim own = claim(3, "fsat", null);
+        own.getMetadata().setLabels(Map.of());
+
+        assertThat(UnboundClaims.choose(cluster, Optional.empty(), List.of(typo, claim(1, "fsat", "pv"), restored, own))
+                        .claims())
+                .containsExactly(typo);
+    }
+
+    @Test
+    void aClaimOfTheDefaultClassStaysWhateverItsAge() {
+        startAddingPersistence();
+        StatefulSet set = set(null);
+        set.getMetadata().setCreationTimestamp("2027-01-01T12:00:01Z");
+        PersistentVolumeClaim claim = claim(0, "standard", null);
+        claim.getMetadata().setCreationTimestamp("2027-01-01T12:00:00Z");
+
+        assertThat(UnboundClaims.choose(cluster, Optional.of(set), List.of(claim)))
+                .isEqualTo(Outdated.NOTHING);
+    }
+
+    @Test
+    void aRollbackDeletesOnlyTheUnboundClaims() {
+        startAddingPersistence();
+        cluster.getMetadata().setCreationTimestamp("2027-01-01T12:00:00Z");
+        StatefulSet set = set(null);
+        set.getSpec().setVolumeClaimTemplates(List.of());
+        List<PersistentVolumeClaim> claims = List.of(claim(0, "fast", null), claim(1, "fast", "pv"));
+        claims.forEach(claim -> claim.getMetadata().setCreationTimestamp("2027-01-01T13:00:00Z"));
+
+        assertThat(UnboundClaims.choose(cluster, Optional.of(set), claims))
+                .isEqualTo(new Outdated(Optional.empty(), List.of(claims.getFirst())));
+    }
+
+    private void startAddingPersistence() {
+        cluster.setStatus(new RedisClusterStatus());
+        cluster.getStatus().setPersistence(PersistenceMode.None);
     }
 
     private static StatefulSet set(String storageClass) {
