@@ -18,8 +18,11 @@ import io.redtier.operator.rediscluster.model.ClusterSpec;
 import io.redtier.operator.rediscluster.model.Formation;
 import io.redtier.operator.rediscluster.observation.ClusterState;
 import io.redtier.operator.rediscluster.observation.FullOfClients;
+import io.redtier.operator.rediscluster.plan.NodeView;
 import io.redtier.operator.rediscluster.plan.Plan.Problem;
 import io.redtier.operator.rediscluster.plan.Step;
+import io.redtier.operator.rediscluster.rollout.RollingSet.RollingPod;
+import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,9 +161,32 @@ public final class ClusterConditions {
                 && found.faults().unreadyNodes().isEmpty()
                 && found.rollout().rollingUpdate().troubles().isEmpty()
                 && found.observation().sentinels().quorum().problem().isEmpty();
-        return found.withoutSteps().isHealthy() || isForming(before) || isPlanned
+        return found.withoutSteps().isHealthy()
+                        || isForming(before)
+                        || isPlanned
+                        || isGainingRedundancy(cluster, found, before)
                 ? Degraded.AS_EXPECTED.with("no redundancy has been lost unexpectedly")
                 : Degraded.REDUNDANCY_LOST.with(missing(cluster, found));
+    }
+
+    /** Returns whether a former Standalone RedisCluster lacks only sentinels and replicas that have never been ready. */
+    private static boolean isGainingRedundancy(RedisCluster cluster, ClusterState found, RedisClusterStatus before) {
+        if (!ClusterSpec.hasSentinels(cluster) || !found.serves()) {
+            return false;
+        }
+        RollingUpdate update = found.rollout().rollingUpdate();
+        boolean addsFirstReplicas = update.data().settled() == 1
+                && found.primary()
+                        .filter(node -> NodeView.ordinalOf(node.pod()) == 0)
+                        .isPresent();
+        boolean sentinelsWork = update.sentinels().pods().stream().allMatch(RollingPod::ready)
+                && found.observation().sentinels().quorum().problem().isEmpty();
+        boolean noLoss = !Degraded.TYPE.isTrueIn(before.getConditions())
+                && Stream.ofNullable(before.getNodes())
+                        .flatMap(List::stream)
+                        .filter(node -> Boolean.TRUE.equals(node.getReady()))
+                        .allMatch(node -> found.readyPods().contains(node.getPod()));
+        return ClusterSpec.isBecomingSentinel(cluster) || (addsFirstReplicas && sentinelsWork && noLoss);
     }
 
     /** Returns whether Redis nodes at {@code maxclients} explain all that the planner waits for. */
