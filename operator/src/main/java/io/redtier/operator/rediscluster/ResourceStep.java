@@ -25,6 +25,7 @@ import io.redtier.operator.rediscluster.observation.BlockingErrors;
 import io.redtier.operator.rediscluster.observation.ClusterObservation;
 import io.redtier.operator.rediscluster.observation.ObservationStep.Observed;
 import io.redtier.operator.rediscluster.persistence.PodSupply;
+import io.redtier.operator.rediscluster.persistence.VolumeRollback;
 import io.redtier.operator.rediscluster.resources.AppliedInputs;
 import io.redtier.operator.rediscluster.rollout.RejectedPods;
 import io.redtier.operator.rediscluster.rollout.Rollout;
@@ -157,8 +158,22 @@ public final class ResourceStep {
         return new RolloutProgress(
                 progress.failure()
                         .or(() -> rollout.failure(rejected.of(cluster, context), nodes.primaries()))
-                        .or(() -> rollout.failureOfReplicas(nodes.nodes(), nodes.primaries())),
+                        .or(() -> rollout.failureOfReplicas(nodes.nodes(), nodes.primaries()))
+                        .filter(failure -> !rollbackRisksData(cluster, nodes, context)),
                 progress.complete());
+    }
+
+    private static boolean rollbackRisksData(
+            RedisCluster cluster, ClusterObservation nodes, Context<RedisCluster> context) {
+        return ClusterPods.redisSet(cluster, context.getSecondaryResources(StatefulSet.class))
+                .filter(set -> VolumeRollback.risksData(
+                        cluster,
+                        set,
+                        context.getSecondaryResources(Pod.class),
+                        context.getSecondaryResources(PersistentVolumeClaim.class),
+                        nodes.primaries(),
+                        nodes.topology().ownership()))
+                .isPresent();
     }
 
     /**
