@@ -29,7 +29,7 @@ public final class EarlierVolumes {
         List<String> names = claims.stream()
                 .filter(claim -> RetainedVolumes.ordinal(cluster, claim).isPresent())
                 .filter(claim -> claim.getSpec().getVolumeName() != null)
-                .filter(claim -> !RetainedVolumes.isCreatedBy(cluster, claim))
+                .filter(claim -> mayBeForeign(cluster, claim))
                 .map(claim -> claim.getMetadata().getName())
                 .sorted()
                 .toList();
@@ -41,5 +41,12 @@ public final class EarlierVolumes {
                                 + " not created. Set spec.persistence.mode: None to keep them. Only if you no longer"
                                 + " need their data: kubectl delete pvc -n "
                                 + cluster.getMetadata().getNamespace() + " " + String.join(" ", names)));
+    }
+
+    /** Timestamps have whole seconds, so a claim from the second of the RedisCluster's creation may be older. */
+    private static boolean mayBeForeign(RedisCluster cluster, PersistentVolumeClaim claim) {
+        String created = claim.getMetadata().getCreationTimestamp();
+        return !RetainedVolumes.isCreatedBy(cluster, claim)
+                || created.equals(cluster.getMetadata().getCreationTimestamp());
     }
 }

@@ -105,6 +105,9 @@ class PersistenceAdditionTest {
         assertThat(EarlierVolumes.objection(cluster, List.of(), List.of(claim(NOW.minusSeconds(1)))))
                 .hasValueSatisfying(error -> assertThat(error.message()).endsWith(" data-shop-2"));
         assertThat(EarlierVolumes.objection(cluster, List.of(), List.of(claim(NOW))))
+                .as("it may be older, because timestamps have whole seconds")
+                .isPresent();
+        assertThat(EarlierVolumes.objection(cluster, List.of(), List.of(claim(NOW.plusSeconds(1)))))
                 .isEmpty();
     }
 
