@@ -177,6 +177,84 @@ paths:
         "409": {$ref: "#/components/responses/Conflict"}
         "503": {$ref: "#/components/responses/Unavailable"}
 
+  /v1/caches/{cache}/bulk/get:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+    post:
+      operationId: readValues
+      tags: [caches]
+      summary: Returns the cached values of up to 10,000 keys, with a body of at most 4 MiB. Neither waits for loads nor gives leases.
+      description: >-
+        A response holds up to 1 MiB of values, or one larger value. Each call answers at least one key, or gets status 413 with the
+        key whose value exceeds the sidecar's memory. While Redis is unavailable, the keys are misses or stale; with
+        onRedisFailure.mode Fail, the call gets status 503.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Keys"}}
+      responses:
+        "200":
+          description: The values that were found.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/ReadValues"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/caches/{cache}/bulk/put:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+    post:
+      operationId: writeValues
+      tags: [caches]
+      summary: Stores up to 10,000 values, with a body of at most 4 MiB, as writeValue does without a lease.
+      description: >-
+        An invalid or too large body changes nothing. A value above storage.maxValueSize is skipped, and its old value is removed. If
+        the cache has onRedisFailure.mode Fail or the strategy WriteBehind, the call then gets status 413 after it has stored the
+        other values. The call is not atomic, so some values may be stored after status 503.
+      parameters:
+        - {name: ttl, in: query, description: "A TTL below the policy's, such as 30s.", schema: {type: string}}
+        - {name: tag, in: query, description: The tags of each value., style: form, explode: true, schema: {type: array, items: {type: string}}}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Values"}}
+      responses:
+        "200":
+          description: The writes have ended.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/WrittenValues"}}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
+  /v1/caches/{cache}/bulk/invalidate:
+    parameters:
+      - $ref: "#/components/parameters/cache"
+    post:
+      operationId: invalidateValues
+      tags: [caches]
+      summary: Invalidates the values of up to 10,000 keys, with a body of at most 4 MiB. Loads in progress do not store their results.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Keys"}}
+      responses:
+        "202": {$ref: "#/components/responses/Pending"}
+        "204": {description: The values are invalidated.}
+        "400": {$ref: "#/components/responses/BadRequest"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/Timeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "503": {$ref: "#/components/responses/Unavailable"}
+
   /v1/caches/{cache}/purge:
     parameters:
       - $ref: "#/components/parameters/cache"
@@ -361,7 +439,10 @@ paths:
     post:
       operationId: reportProgress
       tags: [jobs]
-      summary: Restarts the visibilityTimeout of a job that is being delivered to this pod.
+      summary: Restarts the timeout of a job that is being delivered to this pod.
+      description: >-
+        The sidecar sends the job's heartbeat while the delivery's connection is open. Only a job that runs longer than the queue's
+        timeout needs this call. The default timeout is 10 minutes or five times the visibilityTimeout, whichever is longer.
       parameters:
         - {name: percent, in: query, description: "The job's progress, for its state and a progress event.", schema: {type: integer, minimum: 0, maximum: 100}}
         - {name: attempt, in: query, description: "The attempt of the delivery. With it, the call fails if this pod already runs a later attempt.", schema: {type: integer, minimum: 1}}
@@ -528,6 +609,28 @@ components:
       required: [stored]
       properties:
         stored: {type: boolean, description: "False if the value was not cached, for example because its key was invalidated during the load, or because Redis is at its memory reserve."}
+    Keys:
+      type: object
+      required: [keys]
+      properties:
+        keys: {type: array, maxItems: 10000, items: {type: string, minLength: 1, maxLength: 1024}}
+    Values:
+      type: object
+      required: [values]
+      properties:
+        values: {type: object, maxProperties: 10000, additionalProperties: true, description: "Any JSON value for each key. If a key is repeated, its last value applies."}
+    ReadValues:
+      type: object
+      required: [values]
+      properties:
+        values: {type: object, additionalProperties: true, description: "The value of each key, in any order. A miss is absent, and null is a cached absence."}
+        stale: {type: array, minItems: 1, items: {type: string}, description: "The keys in values that have an old value, because Redis is unavailable."}
+        remaining: {type: array, minItems: 1, items: {type: string}, description: The keys that did not fit into this response. Ask for them again.}
+    WrittenValues:
+      type: object
+      required: [skipped]
+      properties:
+        skipped: {type: array, items: {type: string}, description: "The keys whose values were not cached, for example because they are too large, or because Redis is at its memory reserve."}
     Tags:
       type: object
       required: [tags]

@@ -2,6 +2,7 @@ package io.redtier.sidecar;
 
 import static io.redtier.sidecar.ApiWorld.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.RawJson;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.SetParams;
 
 /** Reads large values that a Java app has compressed, through a process with the image's memory that exits if its heap is full. */
@@ -153,6 +156,61 @@ class CompressedValuesMemoryIT {
                 .toList();
 
         assertThat(lengths.stream().map(CompletableFuture::join)).allMatch(length -> length > value.bytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"strings", "hashes", "plain"})
+    void aBulkReadOfMoreThanTheHeapFetchesOnlyAPage(String cache) {
+        put(cache, "bulk0", RawJson.parse("{\"a\":\"" + "x".repeat(cache.equals("plain") ? 10_000 : 300_000) + "\"}"));
+        List<String> keys = IntStream.range(0, 10_000).mapToObj(i -> "bulk" + i).toList();
+        try (Jedis jedis = redis.connect();
+                Pipeline copies = jedis.pipelined()) {
+            keys.stream()
+                    .skip(1)
+                    .forEach(key -> copies.copy(
+                            KeySchema.cacheKey("app:", cache, "bulk0"), KeySchema.cacheKey("app:", cache, key), true));
+        }
+
+        JsonObject page = patiently()
+                .until(() -> new JsonObject(bulkGet(cache, keys).body()), body -> body.containsKey("remaining"));
+
+        assertThat(page.getJsonObject("values").size())
+                .isBetween(3, 110)
+                .isEqualTo(keys.size() - page.getJsonArray("remaining").size());
+    }
+
+    @Test
+    void aBulkReadNamesTheKeyWhoseValueIsTooLarge() {
+        List<String> keys = List.of(put("strings", "huge", value(24)));
+
+        HttpResponse<String> rejected = patiently().until(() -> bulkGet("strings", keys), r -> r.statusCode() != 200);
+
+        assertThat(rejected.statusCode()).isEqualTo(413);
+        assertThat(new JsonObject(rejected.body()).getString("detail"))
+                .contains("key \"huge\"", "redtier.io/sidecar-memory-limit");
+    }
+
+    @Slow
+    @Test
+    void concurrentBulkPutsOfManySmallFieldsTakeTurns() {
+        String fields = IntStream.range(0, 45).mapToObj(i -> "\"f" + i + "\":1").collect(joining(",", "{", "}"));
+        List<CompletableFuture<Integer>> statuses = Stream.of("hashes", "near")
+                .flatMap(cache -> IntStream.range(0, 16).mapToObj(call -> {
+                    String value = call < 2 ? fields : "{}";
+                    String body = IntStream.range(0, 10_000)
+                            .mapToObj(i -> "\"" + i + "\":" + value)
+                            .collect(joining(",", "{\"values\":{", "}}"));
+                    return CompletableFuture.supplyAsync(
+                            () -> call("POST", cache + "/bulk/put", body).statusCode(),
+                            task -> new Thread(task).start());
+                }))
+                .toList();
+
+        assertThat(statuses).map(CompletableFuture::join).containsOnly(200);
+    }
+
+    private static HttpResponse<String> bulkGet(String cache, List<String> keys) {
+        return call("POST", cache + "/bulk/get", JsonObject.of("keys", keys).encode());
     }
 
     @Test
@@ -334,9 +392,13 @@ class CompressedValuesMemoryIT {
     }
 
     private static HttpResponse<String> call(String method, String path) {
+        return call(method, path, "");
+    }
+
+    private static HttpResponse<String> call(String method, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/caches/" + path))
                 .header("Redtier-Api", "1")
-                .method(method, HttpRequest.BodyPublishers.noBody())
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
         return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
     }

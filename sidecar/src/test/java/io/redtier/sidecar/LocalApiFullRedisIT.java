@@ -21,6 +21,7 @@ import redis.clients.jedis.Jedis;
 @Timeout(300)
 class LocalApiFullRedisIT {
     private static final String KEYS = "caches/sessions/keys/";
+    private static final String BULK_PUT = "caches/sessions/bulk/put";
     private static final String CHOSEN = "redis.reserve-percent=10";
 
     @TempDir
@@ -68,6 +69,9 @@ class LocalApiFullRedisIT {
         startAtTheReserve(CHOSEN);
         assertThat(stored("ann")).isEqualTo("true");
         assertThat(stored("bob")).isEqualTo("false");
+        assertThat(world.call("POST", BULK_PUT, "{\"values\":{\"ann\":3,\"bob\":3}}")
+                        .body())
+                .isEqualTo("{\"skipped\":[\"bob\"]}");
     }
 
     @ParameterizedTest
@@ -81,6 +85,9 @@ class LocalApiFullRedisIT {
             assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.get("detail")).contains("maxmemory");
         }
+        ApiWorld.Reply bulk = world.call("POST", BULK_PUT, "{\"values\":{\"bob\":1}}");
+        assertThat(bulk.status()).isEqualTo(503);
+        assertThat(bulk.get("detail")).contains("maxmemory");
         assertThat(redis.keys("*sessions:{*}")).isEmpty();
     }
 }

@@ -56,6 +56,8 @@ class LocalApiSwitchoverIT {
                     world.start("DELETE", released, ""),
                     world.start("PUT", "caches/products/keys/43", "1"),
                     world.start("DELETE", "caches/products/keys/44", ""),
+                    world.start("POST", "caches/products/bulk/put", "{\"values\":{\"45\":1}}"),
+                    world.start("POST", "caches/products/bulk/invalidate", "{\"keys\":[\"46\"]}"),
                     world.start("POST", "locks/payment/keys/new/leases", ""),
                     world.start("DELETE", "queues/mails/jobs/canceled", "")));
             for (int i = 0; i < JOBS; i++) {

@@ -54,6 +54,8 @@ class LocalApiTracingIT {
                     .isEqualTo(200);
             assertThat(call("GET", "caches/products/keys/secret?lease=secret", "", SAMPLED))
                     .isEqualTo(400);
+            assertThat(call("POST", "caches/products/bulk/get", "{\"keys\":[\"secret\",\"secret-2\"]}", SAMPLED))
+                    .isEqualTo(200);
             assertThat(call("GET", "caches/secret/keys/secret", "", SAMPLED)).isEqualTo(404);
             assertThat(call("POST", "locks/payment/keys/secret", "", SAMPLED)).isEqualTo(200);
             assertThat(call("POST", "limits/exports/check", "{\"subject\":\"secret\"}", SAMPLED))
@@ -72,9 +74,13 @@ class LocalApiTracingIT {
                             "cache get products hit",
                             "cache get products miss",
                             "cache get products -",
+                            "cache get products -",
                             "lock acquire payment -",
                             "limit check exports -",
                             "send mails -");
+            assertThat(collector.spans()).anySatisfy(span -> assertThat(span.attributes())
+                    .containsEntry("redtier.cache.keys", "2")
+                    .containsEntry("redtier.cache.hits", "1"));
             assertThat(collector.spans()).extracting(Span::trace).containsOnly(TRACE);
             assertThat(collector.everything()).doesNotContain("secret");
         }

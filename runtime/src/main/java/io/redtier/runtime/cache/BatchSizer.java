@@ -22,7 +22,12 @@ public final class BatchSizer {
 
     /** Values per batch, where a read can stop at a maximum length. */
     public int keys() {
-        return (int) Math.max(1, Math.min(MAX_KEYS, MAX_BYTES / (2 * mean + 1)));
+        return keys(MAX_BYTES);
+    }
+
+    /** As {@link #keys()}, for batches of this many bytes. */
+    public int keys(int bytes) {
+        return (int) Math.max(1, Math.min(MAX_KEYS, bytes / (2 * mean + 1)));
     }
 
     /** Values per batch, where each is read as a whole. */

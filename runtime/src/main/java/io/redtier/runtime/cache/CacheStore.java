@@ -58,7 +58,7 @@ public record CacheStore(
 
     public static final Script REFRESH = Script.load("cache_refresh");
     public static final Script JOIN = Script.load("cache_join");
-    private static final Script SIZE = Script.load("cache_size");
+    public static final Script SIZE = Script.load("cache_size");
     private static final Script HOLD = Script.load("cache_hold");
     static final Script WRITTEN = Script.load("memory", "cache_room", "cache_written");
     private static final Script UNBLOCK = Script.load("cache_unblock");
@@ -245,6 +245,10 @@ public record CacheStore(
     public CompletableFuture<Long> size(AsyncCalls calls) {
         return calls.eval(redis, new ScriptCall(SIZE, List.of(valueKey), List.of(), null), Repeat.READ)
                 .thenApply(Long.class::cast);
+    }
+
+    public ScriptBatch.Call sizeCall() {
+        return new ScriptBatch.Call(List.of(valueKey), List.of());
     }
 
     ScriptBatch.Call explainCall() {

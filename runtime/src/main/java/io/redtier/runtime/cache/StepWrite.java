@@ -57,18 +57,28 @@ public record StepWrite<T>(String key, T value, Duration kept) {
                 ? store::invalidatePatiently
                 : () -> stored.set(write.repeatPatiently() == ValueWrite.Outcome.STORED);
         if (!Change.put(snapshot, key).run(call)) {
-            throw new RedisUnavailableException(
-                    snapshot.policy().cluster(), "could not replace the cached value; try again", null);
+            throw notReplaced(snapshot);
         }
         RecordedStores.written(snapshot, key, encoded);
         if (write != null && write.wasAtMaxmemory()) {
-            throw new RedisUnavailableException(
-                    snapshot.policy().cluster(),
-                    "Redis is at maxmemory, so the value was not stored, and the previous value was removed; raise"
-                            + " maxmemory, or free memory",
-                    null);
+            throw atMaxmemory(snapshot);
         }
         return stored.get();
+    }
+
+    /** Returns the failure of a put that has waited for Redis in vain. */
+    public static RedisUnavailableException notReplaced(CacheSnapshot<?> snapshot) {
+        return new RedisUnavailableException(
+                snapshot.policy().cluster(), "could not replace the cached value; try again", null);
+    }
+
+    /** Returns the failure of a put that a full Redis has refused. */
+    public static RedisUnavailableException atMaxmemory(CacheSnapshot<?> snapshot) {
+        return new RedisUnavailableException(
+                snapshot.policy().cluster(),
+                "Redis is at maxmemory, so the value was not stored, and the previous value was removed; raise"
+                        + " maxmemory, or free memory",
+                null);
     }
 
     private boolean store(CacheSnapshot<T> snapshot, CacheVersion version, Kind kind, Change change) {

@@ -180,7 +180,7 @@ public final class ValueWrite {
     }
 
     /** Returns whether a put was refused because Redis is at {@code maxmemory}, and not only at its reserve. */
-    boolean wasAtMaxmemory() {
+    public boolean wasAtMaxmemory() {
         return atMaxmemory;
     }
 

@@ -185,6 +185,10 @@ public final class HandleFactory implements AutoCloseable {
     }
 
     public <T> Cache<T> cache(String name, JavaType type) {
+        return blockingCache(name, type);
+    }
+
+    <T> WriteBehindCache<T> blockingCache(String name, JavaType type) {
         return new WriteBehindCache<>(values(name, type), changes(name, type));
     }
 

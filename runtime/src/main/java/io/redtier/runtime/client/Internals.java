@@ -14,6 +14,7 @@ import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.proxy.ProxyRateLimiter;
 import io.redtier.runtime.trace.TracedHandles;
+import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.time.Instant;
 
 /** The parts of an instance that the sidecar and the integrations with frameworks use, and applications do not. Thread-safe. */
@@ -43,6 +44,11 @@ public final class Internals {
     /** Returns a non-blocking cache for a call of the sidecar that has reserved memory for decompression. */
     public <T> ProxyCache<T> asyncCache(String name, Class<T> type, UnpackLimit limit) {
         return traced.asyncCache(name, handles.asyncCache(name, json.constructType(type), limit));
+    }
+
+    /** Returns a blocking cache without spans, with access to the changes that wait to be written behind. For the sidecar. */
+    public <T> WriteBehindCache<T> blockingCache(String name, Class<T> type) {
+        return handles.blockingCache(name, json.constructType(type));
     }
 
     /** Returns the individual steps of a cache read, for callers that load a value without holding a thread. */

@@ -40,7 +40,7 @@ public final class EntryWrites {
      * @return the replies to these calls
      */
     public static List<Object> putAll(
-            RedisConnection redis, List<Entry> entries, Script script, List<ScriptBatch.Call> calls) {
+            RedisConnection redis, List<Entry> entries, Script script, List<ScriptBatch.Call> calls, Repeat repeat) {
         List<CommandObject<?>> commands = new ArrayList<>(2 * entries.size() + 1);
         List<byte[]> leases = entries.stream()
                 .map(entry -> ScriptValues.bytes(entry.leaseKey()))
@@ -56,7 +56,7 @@ public final class EntryWrites {
             }
         }
         calls.forEach(call -> commands.add(new ScriptCall(script, call.keys(), call.args(), null)));
-        return redis.call(new BulkCall(commands)::executeOrThrow, Repeat.SAFE)
+        return redis.call(entries.getFirst().key(), new BulkCall(commands)::executeOrThrow, repeat)
                 .subList(commands.size() - calls.size(), commands.size());
     }
 }

@@ -9,6 +9,8 @@ import java.util.function.ObjLongConsumer;
 /** Describes results in span attributes. Keys, values and subjects are never recorded. */
 public final class SpanAttributes {
     public static final String CACHE_RESULT = "redtier.cache.result";
+    public static final String CACHE_KEYS = "redtier.cache.keys";
+    public static final String CACHE_HITS = "redtier.cache.hits";
 
     private SpanAttributes() {}
 
@@ -30,10 +32,8 @@ public final class SpanAttributes {
 
     static void ofLookups(TraceSpan span, Map<String, ? extends Lookup<?>> lookups) {
         if (span.isSampled()) {
-            span.set("redtier.cache.keys", lookups.size());
-            span.set(
-                    "redtier.cache.hits",
-                    lookups.values().stream().filter(Lookup::isHit).count());
+            span.set(CACHE_KEYS, lookups.size());
+            span.set(CACHE_HITS, lookups.values().stream().filter(Lookup::isHit).count());
         }
     }
 

@@ -104,7 +104,10 @@ public final class ApiVerticle extends AbstractVerticle {
         ByteBudget responses = new ByteBudget(limits.bodyBytes(), memory);
         CacheReads reads = new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed);
         routes.addAll(reads.routes());
-        routes.addAll(new CacheWrites(handles, leases, bodies, reads).routes());
+        CacheWrites writes = new CacheWrites(handles, leases, bodies, reads);
+        routes.addAll(writes.routes());
+        routes.addAll(new BulkReads(handles, bodies, limits, responses).routes());
+        routes.addAll(new BulkWrites(handles, bodies, new ByteBudget(limits.bodyBytes(), memory), writes).routes());
         Capacity locks = new Capacity(limits.locks(), "locks that are held or awaited", shed);
         lockLeases = new LockLeases(vertx, handles, locks);
         routes.addAll(new Locks(handles, locks).routes());

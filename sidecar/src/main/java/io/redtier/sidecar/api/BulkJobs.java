@@ -89,7 +89,8 @@ final class BulkJobs {
         return text;
     }
 
-    private static RawJson raw(JsonParser parser, byte[] body) throws IOException {
+    /** Returns the value that starts at the current token; null for JSON {@code null}. */
+    static RawJson raw(JsonParser parser, byte[] body) throws IOException {
         int start = (int) parser.currentTokenLocation().getByteOffset();
         parser.skipChildren();
         parser.finishToken();

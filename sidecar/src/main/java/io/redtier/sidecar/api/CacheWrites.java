@@ -4,7 +4,6 @@ import io.redtier.runtime.AsyncCache;
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.fill.ClaimedLease;
 import io.redtier.runtime.cache.handle.PolicySteps;
-import io.redtier.runtime.contract.TagNames;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.proxy.CacheLease;
 import io.vertx.core.Future;
@@ -61,7 +60,7 @@ final class CacheWrites {
         Future<Boolean> stored = write(call, policy)
                 .compose(write -> call.blocking(() -> lease.tagged(write.tags())
                                 .store(write.value(), write.ttl() == null ? policy.ttl() : write.ttl()))
-                        .map(done -> done && isCacheable(write, policy)))
+                        .map(done -> done && isCacheable(write.value(), policy)))
                 .recover(failure -> (ApiException.isTooLarge(failure)
                                 ? Leases.releaseUnshared(call, lease)
                                 : Leases.release(call, lease))
@@ -78,8 +77,9 @@ final class CacheWrites {
                 .compose(write -> call.async(view(cache, write).put(call.key(), write.value()))
                         // The library gives one answer for a value that the policy rejects and for an unavailable
                         // Redis.
-                        .compose(done ->
-                                done ? Future.succeededFuture(isCacheable(write, policy)) : putAgain(call, write)))
+                        .compose(done -> done
+                                ? Future.succeededFuture(isCacheable(write.value(), policy))
+                                : putAgain(call, write)))
                 .recover(failure -> ApiException.isTooLarge(failure)
                         ? deletePrevious(call).compose(removed -> Future.failedFuture(failure))
                         : Future.failedFuture(failure));
@@ -87,8 +87,8 @@ final class CacheWrites {
     }
 
     /** Without a negativeTtl, null only removes the cached value. */
-    private static boolean isCacheable(Write write, CacheEntry policy) {
-        return write.value() != null || policy.negativeTtl() != null;
+    static boolean isCacheable(RawJson value, CacheEntry policy) {
+        return value != null || policy.negativeTtl() != null;
     }
 
     private static AsyncCache<RawJson> view(AsyncCache<RawJson> cache, Write write) {
@@ -99,21 +99,12 @@ final class CacheWrites {
 
     private Future<Write> write(Call call, CacheEntry policy) {
         try {
-            List<String> tags = call.target().values("tag");
-            TagNames.checkForValue(tags);
-            if (!tags.isEmpty() && !policy.hasTags()) {
-                throw ApiException.badRequest(
-                        "cache \"" + call.name() + "\" does not enable tags; set tags: {enabled: true} in its policy");
-            }
-            Duration ttl = call.target().duration("ttl", null);
-            if (ttl != null && ttl.isZero()) {
-                throw ApiException.badRequest("the parameter ttl is zero; use 1ms or more");
-            }
+            WriteOptions options = WriteOptions.of(call, policy);
             return bodies.json(
                             call,
                             policy.usualMaxValueSize(),
                             "make the value smaller, or increase storage.maxValueSize")
-                    .map(value -> new Write(value, tags, ttl));
+                    .map(value -> new Write(value, options.tags(), options.ttl()));
         } catch (RuntimeException e) {
             return Future.failedFuture(e);
         }
@@ -169,8 +160,7 @@ final class CacheWrites {
     }
 
     /** Answers 204 if Redis has confirmed the invalidation, 202 if it is pending, and 503 if it may have been dropped. */
-    private void answerInvalidation(
-            Call call, Collection<String> caches, Supplier<CompletionStage<Boolean>> invalidation) {
+    void answerInvalidation(Call call, Collection<String> caches, Supplier<CompletionStage<Boolean>> invalidation) {
         long droppedBefore = dropped(caches);
         call.then(call.async(invalidation.get()), done -> {
             if (done) {

@@ -50,6 +50,11 @@ final class CallTrace {
         read.set(SpanAttributes.CACHE_RESULT, status);
     }
 
+    void readResults(int keys, int hits) {
+        read.set(SpanAttributes.CACHE_KEYS, keys);
+        read.set(SpanAttributes.CACHE_HITS, hits);
+    }
+
     void failed(Throwable failure) {
         errorType = AsyncOperations.cause(failure).getClass().getName();
     }

@@ -12,6 +12,7 @@ import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.runtime.redis.KeyLength;
+import io.redtier.runtime.writebehind.WriteBehindCache;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +79,24 @@ final class Handles {
                 name, known -> (PolicySteps<RawJson>) redtier.internals().cacheSteps(known, RawJson.class));
     }
 
-    /** Returns the policy of the cache whose key a call names, and checks that key. */
-    CacheEntry valuesOf(Call call) {
-        CacheEntry policy = cachePolicy(call.name());
+    WriteBehindCache<RawJson> blockingCache(String name) {
+        cachePolicy(name);
+        return redtier.internals().blockingCache(name, RawJson.class);
+    }
+
+    /** Returns the policy of a cache, and checks that it holds JSON values. */
+    CacheEntry valueCache(String name) {
+        CacheEntry policy = cachePolicy(name);
         if (policy.http() != null) {
-            throw ApiException.badRequest("cache \"" + call.name()
+            throw ApiException.badRequest("cache \"" + name
                     + "\" holds HTTP responses, which are not JSON; use a cache without http for values");
         }
+        return policy;
+    }
+
+    /** Returns the policy of the cache whose key a call names, and checks that key. */
+    CacheEntry valuesOf(Call call) {
+        CacheEntry policy = valueCache(call.name());
         if (call.key().length() > KeyLength.MAX) {
             throw ApiException.badRequest(
                     "the key has " + call.key().length() + " characters; use 1 to " + KeyLength.MAX);

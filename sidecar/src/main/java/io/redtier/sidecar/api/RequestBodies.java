@@ -77,6 +77,11 @@ final class RequestBodies {
         });
     }
 
+    /** Reads the body of a call for many keys, without checking its content. */
+    Future<Buffer> bulk(Call call) {
+        return read(call, limits.bodyBytes(), "send fewer keys in one call");
+    }
+
     /** Reads a body without checking its content. */
     Future<Buffer> read(Call call, int maxBytes, String remedy) {
         Upload upload = new Upload(call, maxBytes, remedy);

@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
  *   <li>{@link Target} agrees with the JDK's URL decoder, followed by strict UTF-8 decoding.
  *   <li>A body becomes a {@link RawJson} with the same bytes if it is UTF-8 text that Jackson reads as one tree.
  *   <li>{@link BulkJobs} returns the jobs of that tree, and rejects the body only if the tree has an invalid job.
+ *   <li>{@link BulkBodies} does the same for the keys and the values of a cache.
  * </ul>
  */
 class LocalApiFuzzTest {
@@ -49,6 +50,8 @@ class LocalApiFuzzTest {
             byte[] body = parts[1].getBytes(ISO_8859_1);
             checkRawJson(body);
             checkJobs(body);
+            checkKeys(body);
+            checkValues(body);
         }
     }
 
@@ -115,6 +118,61 @@ class LocalApiFuzzTest {
         }
         assertThat(tree != null).as("the body is JSON in UTF-8").isTrue();
         assertThat(raw == null ? "null" : raw.toString()).isEqualTo(new String(body, UTF_8).trim());
+    }
+
+    private static void checkKeys(byte[] body) {
+        List<String> keys;
+        try {
+            keys = BulkBodies.keys(body);
+        } catch (ApiException e) {
+            assertThat(referenceKeys(tree(UNIQUE, body))).isNull();
+            return;
+        }
+        assertThat(keys).isEqualTo(referenceKeys(tree(JSON, body)));
+    }
+
+    /** Returns null if the tree is invalid. */
+    private static List<String> referenceKeys(JsonNode tree) {
+        if (tree == null || tree.size() != 1 || !tree.path("keys").isArray()) {
+            return null;
+        }
+        List<String> keys =
+                tree.get("keys").valueStream().map(JsonNode::textValue).toList();
+        return areValid(keys) ? keys.stream().distinct().toList() : null;
+    }
+
+    private static boolean areValid(List<String> keys) {
+        return keys.size() <= 10_000
+                && keys.stream()
+                        .allMatch(key -> key != null
+                                && !key.isEmpty()
+                                && key.length() <= 1024
+                                && UTF_8.newEncoder().canEncode(key));
+    }
+
+    private static void checkValues(byte[] body) {
+        Map<String, RawJson> values;
+        try {
+            values = BulkBodies.values(body);
+        } catch (ApiException e) {
+            assertThat(hasValidValues(tree(UNIQUE, body))).isFalse();
+            return;
+        }
+        JsonNode tree = tree(JSON, body);
+        assertThat(hasValidValues(tree)).isTrue();
+        assertThat(values).hasSize(tree.get("values").size());
+        values.forEach((key, value) -> assertThat(tree.get("values").get(key))
+                .isEqualTo(tree(JSON, String.valueOf(value).getBytes(UTF_8))));
+    }
+
+    private static boolean hasValidValues(JsonNode tree) {
+        return tree != null
+                && tree.size() == 1
+                && tree.path("values").isObject()
+                && areValid(tree.get("values")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .toList());
     }
 
     private static void checkJobs(byte[] body) {

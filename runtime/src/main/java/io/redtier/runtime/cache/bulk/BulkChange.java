@@ -9,8 +9,10 @@ import io.redtier.runtime.cache.CacheVersion;
 import io.redtier.runtime.cache.Change;
 import io.redtier.runtime.cache.EntryEncoder;
 import io.redtier.runtime.cache.RecordedStores;
+import io.redtier.runtime.cache.StepWrite;
 import io.redtier.runtime.cache.ValueWrite;
 import io.redtier.runtime.cache.format.EncodedEntry;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,22 +26,44 @@ import java.util.function.Consumer;
  * Stores and invalidates many keys of one cache, in batches.
  *
  * @param snapshot the cache
+ * @param repeat   with {@code PATIENT}, each batch waits through a switchover, and throws if Redis stays unavailable
  */
-public record BulkChange<T>(CacheSnapshot<T> snapshot) {
+public record BulkChange<T>(CacheSnapshot<T> snapshot, Repeat repeat) {
+    /** @param skipped the keys whose values the policy or Redis has refused */
+    private record Result(boolean available, List<String> skipped, boolean atMaxmemory) {}
+
+    public BulkChange(CacheSnapshot<T> snapshot) {
+        this(snapshot, Repeat.SAFE);
+    }
+
     /** Whether all were stored. */
     public boolean putAll(Map<String, ? extends T> values) {
+        Result result = store(values);
+        return result.available() && result.skipped().isEmpty();
+    }
+
+    /** As {@link #putAll}, but returns the keys that were not stored, and throws at {@code maxmemory}. */
+    public List<String> overwriteAll(Map<String, ? extends T> values) {
+        Result result = store(values);
+        if (result.atMaxmemory()) {
+            throw StepWrite.atMaxmemory(snapshot);
+        }
+        return result.skipped();
+    }
+
+    private Result store(Map<String, ? extends T> values) {
         Map<String, Runnable> running = new HashMap<>();
         try {
             values.keySet()
                     .forEach(key ->
                             running.computeIfAbsent(key, snapshot.pending().puts()::begin));
-            return putAll(values, key -> running.getOrDefault(key, () -> {}).run());
+            return store(values, key -> running.getOrDefault(key, () -> {}).run());
         } finally {
             running.values().forEach(Runnable::run);
         }
     }
 
-    private boolean putAll(Map<String, ? extends T> values, Consumer<String> ended) {
+    private Result store(Map<String, ? extends T> values, Consumer<String> ended) {
         CacheVersion version = snapshot.latestVersion();
         // All first, so that nothing has happened if one cannot be written.
         Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
@@ -56,20 +80,29 @@ public record BulkChange<T>(CacheSnapshot<T> snapshot) {
         toStore.keySet().removeAll(unstorable);
         boolean done = delete(unstorable, Change.Kind.PUT);
         List<String> refused = new ArrayList<>();
-        BulkWrite write = new BulkWrite(snapshot.redis(), (key, outcome) -> {
+        BulkWrite write = new BulkWrite(snapshot.redis(), repeat, (key, outcome) -> {
             if (outcome != ValueWrite.Outcome.STORED) {
                 refused.add(key);
             }
         });
+        boolean atMaxmemory = false;
         for (List<String> keys : BatchSizer.split(
                 toStore.keySet(),
                 key -> EncodedEntry.size(requireNonNull(toStore.get(key)).parts()))) {
-            done &= Change.of(snapshot, Change.Kind.PUT, keys)
-                    .run(() -> write.run(keys, key -> ValueWrite.put(snapshot, key, requireNonNull(toStore.get(key)))));
+            List<ValueWrite> writes = new ArrayList<>(keys.size());
+            done &= run(
+                    Change.Kind.PUT,
+                    keys,
+                    () -> write.run(keys, key -> {
+                        writes.add(ValueWrite.put(snapshot, key, requireNonNull(toStore.get(key))));
+                        return writes.getLast();
+                    }));
+            atMaxmemory |= writes.stream().anyMatch(ValueWrite::wasAtMaxmemory);
             keys.forEach(ended);
         }
         toStore.forEach((key, encoded) -> RecordedStores.written(snapshot, key, encoded));
-        return done && refused.isEmpty() && unstorable.stream().allMatch(key -> values.get(key) == null);
+        unstorable.stream().filter(key -> values.get(key) != null).forEach(refused::add);
+        return new Result(done, refused, atMaxmemory);
     }
 
     /** Whether Redis was available. */
@@ -77,14 +110,22 @@ public record BulkChange<T>(CacheSnapshot<T> snapshot) {
         return delete(all, Change.Kind.INVALIDATION);
     }
 
-    private boolean delete(Collection<String> all, Change.Kind kind) {
+    /** Whether Redis was available. */
+    public boolean delete(Collection<String> all, Change.Kind kind) {
         boolean done = true;
         for (List<String> keys : BatchSizer.split(all)) {
             List<ScriptBatch.Call> calls = keys.stream()
                     .map(key -> snapshot.store(key).invalidateCall())
                     .toList();
-            done &= Change.of(snapshot, kind, keys)
-                    .run(() -> ScriptBatch.run(snapshot.redis(), CacheStore.INVALIDATE, calls));
+            done &= run(kind, keys, () -> ScriptBatch.run(snapshot.redis(), CacheStore.INVALIDATE, calls, repeat));
+        }
+        return done;
+    }
+
+    private boolean run(Change.Kind kind, List<String> keys, Runnable call) {
+        boolean done = Change.of(snapshot, kind, keys).run(call);
+        if (!done && repeat == Repeat.PATIENT) {
+            throw StepWrite.notReplaced(snapshot);
         }
         return done;
     }

@@ -83,8 +83,7 @@ final class BulkFetch {
             for (int i = 0; i < entries.size(); i++) {
                 List<byte[]> entry = entries.get(i);
                 if (entry == null) {
-                    found[some.get(i)] = new RedisUnavailableException(
-                            snapshot.policy().cluster(), "a Redis node that holds some of the keys is down", null);
+                    found[some.get(i)] = nodeDown(snapshot);
                 } else {
                     found[some.get(i)] = entry;
                     if (!entry.isEmpty()) {
@@ -94,6 +93,11 @@ final class BulkFetch {
             }
             from += atOnce;
         }
+    }
+
+    static RedisUnavailableException nodeDown(CacheSnapshot<?> snapshot) {
+        return new RedisUnavailableException(
+                snapshot.policy().cluster(), "a Redis node that holds some of the keys is down", null);
     }
 
     private List<String> keysAt(List<Integer> indexes) {

@@ -15,6 +15,7 @@ import io.redtier.runtime.cache.fill.LeaseEnd;
 import io.redtier.runtime.cache.fill.LeasedLoad;
 import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.cache.near.NearCache;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.script.Script;
 import java.time.temporal.ChronoUnit;
@@ -143,7 +144,7 @@ final class BulkLeases<T> {
     }
 
     private void store(List<String> keys, Map<String, EncodedEntry<T>> toStore) {
-        BulkWrite write = new BulkWrite(snapshot.redis(), (key, outcome) -> {
+        BulkWrite write = new BulkWrite(snapshot.redis(), Repeat.SAFE, (key, outcome) -> {
             if (load(key).stored(requireNonNull(toStore.get(key)), outcome)) {
                 stored.add(key);
                 snapshot.batchSizer()

@@ -6,6 +6,7 @@ import io.redtier.runtime.cache.ValueWrite;
 import io.redtier.runtime.cache.ValueWrite.Outcome;
 import io.redtier.runtime.redis.EntryWrites;
 import io.redtier.runtime.redis.RedisConnection;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  *
  * @param outcomes receives the outcome of each key
  */
-record BulkWrite(RedisConnection redis, BiConsumer<String, Outcome> outcomes) {
+record BulkWrite(RedisConnection redis, Repeat repeat, BiConsumer<String, Outcome> outcomes) {
     /** More checks of the reserve cost more than the round trip that brings a new allowance. */
     private static final int MAX_CHECKS = 8;
 
@@ -51,7 +52,7 @@ record BulkWrite(RedisConnection redis, BiConsumer<String, Outcome> outcomes) {
         });
         if (!plain.isEmpty()) {
             try {
-                report(scripted, EntryWrites.putAll(redis, plain, CacheStore.STORE, calls(scripted)));
+                report(scripted, EntryWrites.putAll(redis, plain, CacheStore.STORE, calls(scripted), repeat));
                 writes.keySet().stream()
                         .filter(key -> !scripted.containsKey(key))
                         .forEach(key -> outcomes.accept(key, Outcome.STORED));
@@ -63,7 +64,7 @@ record BulkWrite(RedisConnection redis, BiConsumer<String, Outcome> outcomes) {
                 }
             }
         }
-        report(writes, ScriptBatch.run(redis, CacheStore.STORE, calls(writes)));
+        report(writes, ScriptBatch.run(redis, CacheStore.STORE, calls(writes), repeat));
     }
 
     private static List<ScriptBatch.Call> calls(Map<String, ValueWrite> writes) {

@@ -15,11 +15,15 @@ import io.redtier.runtime.cache.Change;
 import io.redtier.runtime.cache.LeaseReply;
 import io.redtier.runtime.cache.SnapshotSource;
 import io.redtier.runtime.cache.StepWrite;
+import io.redtier.runtime.cache.bulk.BulkChange;
+import io.redtier.runtime.cache.bulk.PageRead;
+import io.redtier.runtime.cache.bulk.ReadPage;
 import io.redtier.runtime.cache.fill.ClaimedLease;
 import io.redtier.runtime.cache.fill.KeyFill;
 import io.redtier.runtime.cache.fill.Lease;
 import io.redtier.runtime.cache.fill.LeasedLoad;
 import io.redtier.runtime.cache.fill.Refresher;
+import io.redtier.runtime.cache.format.EntryMetadata;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.format.ValueCodec;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
@@ -35,10 +39,13 @@ import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.loop.LoopCalls;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +133,22 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                 ? Collections.nCopies(keys.size(), new Read<>(null, true))
                 : new BatchRead<>(snapshot, keys, longest)
                         .run(latest ? ReadFrom.Primary : snapshot.policy().readFrom());
+    }
+
+    /**
+     * Reads the keys of a page until it is full, and counts the reads.
+     *
+     * @throws RedisUnavailableException only with {@code onRedisFailure: Fail}
+     */
+    public void fill(ReadPage<T> page) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        if (snapshot == null) {
+            page.missAll();
+        } else {
+            new PageRead<>(snapshot, page).run();
+        }
+        page.forEachAnswered(this::requested);
+        page.found().forEach(entry -> count(entry.getValue().source()));
     }
 
     /**
@@ -378,6 +401,31 @@ public final class PolicySteps<T> implements CacheSteps<T> {
      */
     public boolean overwrite(String key, T value, List<String> tags, Duration ttl) {
         return StepWrite.overwrite(snapshots.require().taggedBy((k, v) -> tags).withTtl((k, v) -> ttl), key, value);
+    }
+
+    /** @throws IllegalArgumentException if the cache stores Hashes, and the value does not have that form */
+    public void checkFormat(String key, T value) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        if (snapshot == null || !snapshot.isHash()) {
+            return;
+        }
+        try {
+            snapshot.codec().encode(value, EntryMetadata.NONE, snapshot.policy().storage());
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "cache \"" + name + "\" cannot store key \"" + key + "\": " + e.getMessage(), e);
+        }
+    }
+
+    /** As {@link #overwrite} for many valid keys. Returns the keys whose values the policy or the reserve rejects. */
+    public List<String> overwriteAll(Map<String, T> values, List<String> tags, Duration ttl) {
+        CacheSnapshot<T> view = snapshots.require().taggedBy((k, v) -> tags).withTtl((k, v) -> ttl);
+        return new BulkChange<>(view, Repeat.PATIENT).overwriteAll(values);
+    }
+
+    /** As {@link #deleteOnce} for many valid keys, but throws if Redis stays unavailable. */
+    public void deleteAllOnce(List<String> keys) {
+        new BulkChange<>(snapshots.require(), Repeat.PATIENT).delete(keys, Change.Kind.PUT);
     }
 
     /** Deletes the value that an oversized value cannot replace. Unlike {@link #invalidate}, it waits through a switchover, and is not completed later. */
