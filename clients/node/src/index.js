@@ -1,0 +1,16 @@
+export {Cache} from './cache.js';
+export {Redtier} from './client.js';
+export {
+  BadRequest, JobLost, LockLost, LockNotAcquired, RedtierError, SidecarUnavailable, TooLarge, Unavailable, UnknownName,
+} from './errors.js';
+export {DoNotRetry, Job, RetryLater} from './job.js';
+export {Limit} from './limit.js';
+export {Queue} from './queue.js';
+export {Worker} from './worker.js';
+
+/** @typedef {import('./limit.js').Decision} Decision */
+/** @typedef {import('./lock.js').HeldLock} HeldLock */
+/** @typedef {import('./queue.js').Added} Added */
+/** @typedef {import('./queue.js').JobState} JobState */
+/** @typedef {import('./queue.js').NewJob} NewJob */
+/** @typedef {import('./queue.js').QueueStats} QueueStats */
