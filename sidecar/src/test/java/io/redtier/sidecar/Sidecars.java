@@ -4,6 +4,7 @@ import io.redtier.runtime.Redtier;
 import io.redtier.sidecar.config.SidecarConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Starts sidecars for the tests of other packages. */
 public final class Sidecars {
@@ -12,6 +13,24 @@ public final class Sidecars {
     /** Starts a sidecar on free loopback ports. */
     public static Sidecar start(Origin app, Redtier.Builder policies) {
         return start(app, policies, EventLoops.proxyCount());
+    }
+
+    /** Starts a sidecar with the local API, and without an app. */
+    public static Sidecar startLocalApi(Redtier.Builder policies) {
+        Sidecar sidecar = new Sidecar(
+                SidecarConfig.from(Map.of(
+                        "REDTIER_API_PORT", "0",
+                        "REDTIER_LISTEN_HOST", "127.0.0.1",
+                        "REDTIER_LISTEN_PORT", "0",
+                        "REDTIER_MANAGEMENT_PORT", "0",
+                        "REDTIER_DRAIN", "0s")),
+                policies);
+        sidecar.start(1);
+        return sidecar;
+    }
+
+    public static int localApiPort(Sidecar sidecar) {
+        return sidecar.localApi().server().port();
     }
 
     /** Starts a sidecar with this number of event loops. */
