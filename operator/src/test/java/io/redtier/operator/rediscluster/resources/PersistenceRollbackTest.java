@@ -25,6 +25,11 @@ import io.redtier.operator.rediscluster.rollout.RollingSet;
 import io.redtier.operator.rediscluster.rollout.RollingUpdate;
 import io.redtier.operator.rediscluster.rollout.RolloutProgress;
 import io.redtier.operator.rediscluster.rollout.TemplateRollback;
+import io.redtier.operator.rediscluster.sharding.ModelCluster;
+import io.redtier.operator.rediscluster.sharding.ModelSteps;
+import io.redtier.operator.rediscluster.sharding.ShardsPlanner;
+import io.redtier.operator.rediscluster.sharding.ShardsSpec;
+import io.redtier.operator.rediscluster.sharding.SlotOwnership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -102,6 +107,27 @@ class PersistenceRollbackTest {
                         .getSpec())
                 .as("the primary is not ready yet")
                 .isEqualTo(adding.getSpec());
+    }
+
+    @Test
+    void inClusterModeEveryShardNeedsAPrimaryWithoutAVolume() {
+        ModelCluster model = new ModelCluster(new ShardsSpec(3, 0, 5000, true, false, ""), 3);
+        for (int round = 0; round < 10; round++) {
+            ShardsPlanner.plan(model.view(), model.spec)
+                    .steps()
+                    .forEach(step -> new ModelSteps(model, ModelSteps.NEVER_KILLED).execute(step));
+            model.settle();
+        }
+        Optional<SlotOwnership> slots = Optional.of(SlotOwnership.of(model.view()));
+        Set<String> primaries = Set.of("shop-0", "shop-1", "shop-2");
+        List<PersistentVolumeClaim> claims = List.of(claim(2, "pv"));
+        List<Pod> allWithout = List.of(pod(before, 0, true), pod(before, 1, true), pod(before, 2, true));
+        List<Pod> oneWith = List.of(pod(before, 0, true), pod(before, 1, true), pod(adding, 2, true));
+
+        assertThat(VolumeRollback.risksData(cluster, adding, allWithout, claims, primaries, slots))
+                .isFalse();
+        assertThat(VolumeRollback.risksData(cluster, adding, oneWith, claims, primaries, slots))
+                .isTrue();
     }
 
     @Test
