@@ -15,7 +15,7 @@ spec:
       workers: 5
       maxAttempts: 3
       backoff: {initial: 2s, factor: 2, max: 1m}
-      visibilityTimeout: 30s
+      timeout: 5m
       keepCompleted: 1h
     # All other settings use their defaults.
     reports: {}

@@ -942,6 +942,21 @@ spec:
                         message: 'set for example limit: 10'
                         reason: FieldValueRequired
                         rule: has(self.limit)
+                    timeout:
+                      maxLength: 28
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: use a duration of at least 1s, such as 30s or 5m
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                     visibilityTimeout:
                       default: 30s
                       maxLength: 28
@@ -2869,11 +2884,30 @@ spec:
                         message: 'set for example limit: 10'
                         reason: FieldValueRequired
                         rule: has(self.limit)
+                    timeout:
+                      description: 'Time after which the attempt of a job that reports
+                        no progress fails. Each report restarts it. At least 1s. Default:
+                        10m or five times visibilityTimeout, whichever is longer.'
+                      maxLength: 28
+                      pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
+                      type: string
+                      x-kubernetes-validations:
+                      - message: use a duration of at least 1s, such as 30s or 5m
+                        messageExpression: 'self.matches(''^([4-9]|[1-9][0-9]+)[0-9]{3}d'')
+                          ? ''use at most 3999d'' : self.endsWith(''w'') ? ''use days,
+                          such as 7d'' : !self.matches(''^[0-9]{6,10}m?s$'') ? ''''
+                          : duration(self).getSeconds() < 100000 && duration(self).getSeconds()
+                          % 3600 != 0 ? ''a number has at most five digits; use %ds''.format([duration(self).getSeconds()])
+                          : ''a number has at most five digits; use %dh''.format([duration(self).getHours()])'
+                        rule: 'self.matches(''^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$'')
+                          && duration(self.contains(''d'') ? ''%sh%s''.format([string(int(self.split(''d'')[0])
+                          * 24), self.split(''d'')[1]]) : self) >= duration(''1s'')'
                     visibilityTimeout:
                       default: 30s
-                      description: 'Time without a heartbeat from a worker after which
-                        its job is given to another worker. A job that takes longer
-                        must report progress. At least 1s. Default: 30s.'
+                      description: 'How soon the job of a dead worker moves on: the
+                        time without a heartbeat after which its attempt fails. The
+                        library and the sidecar send the heartbeat while a job runs.
+                        At least 1s. Default: 30s.'
                       maxLength: 28
                       pattern: ^([0-3]?[0-9]{1,3}d|[0-9]{1,5}(h|m|s|ms))([0-9]{1,5}(h|m|s|ms)){0,3}$
                       type: string

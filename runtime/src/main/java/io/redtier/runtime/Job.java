@@ -14,16 +14,16 @@ public interface Job<T> {
     int attempt();
 
     /**
-     * Reports the job's progress, and restarts its {@code visibilityTimeout}. A longer job must call this method more
+     * Reports the job's progress, and restarts the queue's {@code timeout}. A longer job must call this method more
      * often than that timeout. While Redis is unavailable, the report is retried in the background.
      *
      * @param percent 0 to 100
-     * @throws JobLostException          if another worker has the job by now: stop
-     * @throws RedisUnavailableException if Redis is unavailable, and the {@code visibilityTimeout} has expired
+     * @throws JobLostException          if the attempt has timed out, or another worker has the job by now: stop
+     * @throws RedisUnavailableException if Redis is unavailable, and has received no heartbeat for {@code visibilityTimeout}
      */
     void progress(int percent);
 
-    /** Gives the job {@code visibilityTimeout} more from now on; throws as {@link #progress}. */
+    /** Restarts the queue's {@code timeout}; throws as {@link #progress}. */
     void extend();
 
     /**

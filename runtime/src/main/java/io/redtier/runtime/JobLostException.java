@@ -2,7 +2,7 @@ package io.redtier.runtime;
 
 import io.redtier.runtime.mask.Masks;
 
-/** Thrown when a worker gave no sign of life within the visibility timeout and another one has its job. */
+/** Thrown when the attempt of a job has timed out, or another worker has the job. */
 public final class JobLostException extends RuntimeException {
     /**
      * @param queue name of the queue
@@ -10,7 +10,7 @@ public final class JobLostException extends RuntimeException {
      */
     public JobLostException(String queue, String id) {
         super("this worker lost job \"" + Masks.jobId(id) + "\" of queue \"" + queue
-                + "\" because it sent no heartbeat within visibilityTimeout; call"
-                + " progress or extend more often, or increase visibilityTimeout");
+                + "\", because the job reported no progress within the queue's timeout, or its heartbeat did not reach"
+                + " Redis within visibilityTimeout; stop working on it");
     }
 }

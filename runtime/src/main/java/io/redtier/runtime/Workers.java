@@ -8,10 +8,9 @@ public interface Workers extends AutoCloseable {
     int running();
 
     /**
-     * Stops taking jobs, and waits for the running ones. A job is interrupted when the time is up, or when it has not
-     * reported for {@code visibilityTimeout}. If its handler ends within three more seconds, the job returns to the
-     * queue immediately and uses no attempt, at most five times for each job. Otherwise, the attempt fails after {@code
-     * visibilityTimeout}.
+     * Stops taking jobs, and waits for the running ones, whose heartbeats and timeouts continue. A job is interrupted
+     * when the time is up. If its handler ends within three more seconds, the job returns to the queue immediately and
+     * uses no attempt, at most five times for each job. Otherwise, the attempt fails after {@code visibilityTimeout}.
      *
      * @param patience how long to wait before running jobs are interrupted
      * @return whether all jobs finished in time

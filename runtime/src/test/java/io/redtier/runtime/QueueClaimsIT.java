@@ -56,6 +56,7 @@ class QueueClaimsIT {
                 keepCompleted,
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         return queues(standalone(address), Map.of("pay", pay));
     }
@@ -68,7 +69,7 @@ class QueueClaimsIT {
 
     @Test
     void aStalledWorkerDoesNotEndTheNextJobOfItsId() throws Exception {
-        PolicyDocument document = payments(REDIS.server().address(), 1, 3, Duration.ofSeconds(1), Duration.ZERO);
+        PolicyDocument document = payments(REDIS.server().address(), 1, 3, LONG, Duration.ZERO);
         try (Redtier slow = redtier(document);
                 Redtier fast = redtier(document)) {
             CountDownLatch stalled = new CountDownLatch(1);
@@ -81,6 +82,13 @@ class QueueClaimsIT {
                 awake.countDown();
             });
             assertThat(stalled.await(30, TimeUnit.SECONDS)).isTrue();
+            try (Jedis redis = REDIS.server().connect()) {
+                // As if the process had sent no heartbeat.
+                redis.zadd(
+                        BASE + ":leases",
+                        1,
+                        redis.zrange(BASE + ":leases", 0, 0).get(0));
+            }
 
             Queue<String> pay = fast.queue("pay", String.class);
             List<String> attempts = new CopyOnWriteArrayList<>();
@@ -212,11 +220,12 @@ class QueueClaimsIT {
             Queue<String> pay = redtier.queue("pay", String.class);
             pay.add(NewJob.of("x").withId("silent"));
             try (Redtier dying = redtier(payments(REDIS.server().address(), 1, 3, Duration.ofSeconds(2), LONG))) {
-                dying.queue("pay", String.class).work(job -> {
+                Workers workers = dying.queue("pay", String.class).work(job -> {
                     stalled.countDown();
                     awaitInSpiteOfInterrupts(end);
                 });
                 assertThat(stalled.await(30, TimeUnit.SECONDS)).isTrue();
+                workers.stop(Duration.ZERO);
                 pay.add(NewJob.of("x").withId("later").after(Duration.ofSeconds(1)));
                 stepBack(Duration.ofMinutes(10));
                 pay.work(job -> done.add(job.id()));

@@ -42,8 +42,7 @@ class QueueControlIT {
 
     private Redtier redtier;
 
-    private static PolicyDocument document(
-            int workers, Duration visibilityTimeout, int maxDeadLetters, boolean paused) {
+    private static PolicyDocument document(int workers, Duration timeout, int maxDeadLetters, boolean paused) {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofHours(1), 1, Duration.ofHours(1));
         return Documents.queues(
                 Documents.standalone(REDIS.server().address()),
@@ -56,11 +55,12 @@ class QueueControlIT {
                                 workers,
                                 2,
                                 backoff,
-                                visibilityTimeout,
+                                Duration.ofHours(1),
                                 Duration.ofHours(1),
                                 maxDeadLetters,
                                 paused,
-                                null)));
+                                null,
+                                timeout)));
     }
 
     private Queue<String> start(PolicyDocument document) {

@@ -67,7 +67,11 @@ class QueueIT {
     private static PolicyDocument document() {
         return queues(
                 standalone(server.address()),
-                Map.of("mail", queue(3, Duration.ofHours(1)), "hasty", queue(2, Duration.ofSeconds(1))));
+                Map.of(
+                        "mail",
+                        queue(3, Duration.ofHours(1)),
+                        "hasty",
+                        queue(2, Duration.ofHours(1), Duration.ofSeconds(1))));
     }
 
     @Test
@@ -222,7 +226,7 @@ class QueueIT {
         }
         assertThat(ended).containsExactly("slow 1");
         assertThat(hasty.dead(0, 1).get(0).error())
-                .contains("visibilityTimeout")
+                .contains("its timeout of 1s")
                 .doesNotContain("InterruptedException");
     }
 

@@ -28,7 +28,7 @@ class QueueLifecycleIT {
     @RegisterExtension
     static final OneRedis REDIS = new OneRedis();
 
-    private static PolicyDocument document(String keyPrefix, Duration visibilityTimeout) {
+    private static PolicyDocument document(String keyPrefix, Duration timeout) {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofMillis(100), 1, Duration.ofMillis(100));
         QueueEntry mails = new QueueEntry(
                 Documents.CLUSTER,
@@ -37,11 +37,12 @@ class QueueLifecycleIT {
                 1,
                 3,
                 backoff,
-                visibilityTimeout,
+                Duration.ofMinutes(1),
                 Duration.ofHours(1),
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
-                null);
+                null,
+                timeout);
         return Documents.queues(Documents.standalone(REDIS.server().address()), Map.of("mails", mails));
     }
 

@@ -40,6 +40,7 @@ class QueueLostRepliesIT {
                 Duration.ZERO,
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         return queues(standalone(address), Map.of("pay", pay));
     }

@@ -40,8 +40,8 @@ class QueueRateIT {
     private static PolicyDocument document(String prefix, int limit, Duration window) {
         QueueEntry.Backoff backoff = new QueueEntry.Backoff(Duration.ofMillis(1), 1, Duration.ofMillis(1));
         QueueEntry.Rate rate = new QueueEntry.Rate(limit, window);
-        QueueEntry mails =
-                new QueueEntry(Documents.CLUSTER, "shop/catalog", prefix, 8, 2, backoff, HOUR, HOUR, 100, false, rate);
+        QueueEntry mails = new QueueEntry(
+                Documents.CLUSTER, "shop/catalog", prefix, 8, 2, backoff, HOUR, HOUR, 100, false, rate, null);
         return Documents.queues(Documents.standalone(REDIS.server().address()), Map.of("mails", mails));
     }
 

@@ -53,6 +53,7 @@ class RetiredRedisIT {
                 like.keepCompleted(),
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         return PolicyDocument.of(
                         WORKLOAD, Map.of(cluster, standalone(address)), Map.of(), Map.of("payment", lock), Map.of())

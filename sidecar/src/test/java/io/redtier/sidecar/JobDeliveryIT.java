@@ -37,7 +37,8 @@ class JobDeliveryIT {
             queues.mails.backoff.initial=10ms
             queues.once.max-attempts=1
             queues.slow.max-attempts=1
-            queues.slow.visibility-timeout=1s
+            queues.slow.timeout=1s
+            queues.long.visibility-timeout=2s
             queues.java.workers=1
             """;
 
@@ -55,7 +56,7 @@ class JobDeliveryIT {
                 ApiLimits.DEFAULT,
                 Map.of(
                         "REDTIER_APP_PORT", Integer.toString(app.port),
-                        "REDTIER_JOB_QUEUES", "mails,once,slow",
+                        "REDTIER_JOB_QUEUES", "mails,once,slow,long",
                         "REDTIER_JOB_PATH_PREFIX", "/shop"));
     }
 
@@ -131,7 +132,6 @@ class JobDeliveryIT {
             return new Answer(204, "");
         };
         app.listen();
-        // Alone, because a job does not time out while it may be waiting behind others.
         add("slow", "silent", "1");
         awaitState("slow", "silent", "dead");
         patiently().until(() -> app.received.size(), size -> size == 1);
@@ -150,6 +150,20 @@ class JobDeliveryIT {
         assertThat(world.call("GET", "queues/mails").json().getMap())
                 .containsEntry("running", 3)
                 .containsEntry("waiting", 2);
+    }
+
+    @Test
+    void aJobThatOutlastsVisibilityTimeoutIsDeliveredOnce() throws IOException {
+        app.behavior = job -> {
+            TimeUnit.SECONDS.sleep(4);
+            return new Answer(204, "");
+        };
+        app.listen();
+
+        add("long", "report", "1");
+
+        awaitState("long", "report", "completed");
+        assertThat(app.received).extracting(job -> job.getInteger("attempt")).containsExactly(1);
     }
 
     @Test

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.sidecar.api.ApiLimits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,7 @@ class JobResponsesIT {
                 queues.once.max-attempts=1
                 queues.once.workers=1
                 queues.twice.max-attempts=2
-                queues.twice.visibility-timeout=2s
+                queues.twice.timeout=2s
                 queues.twice.backoff.initial=1m
                 """,
                 ApiLimits.DEFAULT,
@@ -90,21 +90,19 @@ class JobResponsesIT {
     }
 
     @Test
-    void aJobDoesNotTimeOutBehindAnotherQueuesJobAndThenFailsWithBackoff() throws IOException {
+    void aHangingJobFailsAtItsTimeoutBesideAnotherJobAndItsConnectionIsClosed() throws IOException {
         add("once", "long");
         try (Socket first = accept()) {
             add("twice", "behind");
-            patiently().until(() -> state("twice", "behind"), "running"::equals);
-            patiently()
-                    .during(Duration.ofSeconds(3))
-                    .atMost(Duration.ofSeconds(10))
-                    .until(() -> state("twice", "behind").equals("running"));
+            try (Socket hanging = accept()) {
+                hanging.getInputStream().transferTo(OutputStream.nullOutputStream());
+            }
             respond(first, "200 ");
         }
 
         assertThat(outcome("twice", "behind")).isEqualTo("delayed after 1 attempts");
         assertThat(world.call("GET", "queues/twice/jobs/behind").get("error"))
-                .contains("neither responded nor reported progress");
+                .contains("neither ended nor reported progress within its timeout of 2s");
     }
 
     @Test

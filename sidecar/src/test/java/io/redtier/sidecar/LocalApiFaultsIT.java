@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalApiFaultsIT {
     private static final String POLICIES = """
             queues.hanging.workers=2
-            queues.hanging.visibility-timeout=2s
+            queues.hanging.timeout=2s
             queues.idle.max-attempts=1
             queues.retried.backoff.initial=10ms
             queues.results.workers=8

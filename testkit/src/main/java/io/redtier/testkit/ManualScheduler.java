@@ -11,16 +11,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Schedules tasks by a clock that only {@link #advance} moves, and runs them in the thread that moves it. Thread-safe.
- */
+/** Schedules tasks on a {@link Timeline}. Shutting it down leaves the tasks of other schedulers alone. Thread-safe. */
 final class ManualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
-    /** Guarded by this, as is all else. */
-    private final PriorityQueue<Task<?>> tasks = new PriorityQueue<>();
-
-    private long now;
-    private long added;
+    private final Timeline timeline;
+    /** Guarded by the timeline. */
     private boolean shutdown;
+
+    ManualScheduler(Timeline timeline) {
+        this.timeline = timeline;
+    }
 
     private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
         private final long due;
@@ -32,9 +31,13 @@ final class ManualScheduler extends AbstractExecutorService implements Scheduled
             this.order = order;
         }
 
+        ManualScheduler owner() {
+            return ManualScheduler.this;
+        }
+
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(due - now(), TimeUnit.NANOSECONDS);
+            return unit.convert(due - timeline.now(), TimeUnit.NANOSECONDS);
         }
 
         @Override
@@ -44,38 +47,49 @@ final class ManualScheduler extends AbstractExecutorService implements Scheduled
         }
     }
 
-    /** ns since the start. */
-    synchronized long now() {
-        return now;
-    }
+    /** A clock that only {@link #advance} moves. It runs the tasks in the thread that moves it. Thread-safe. */
+    static final class Timeline {
+        /** Guarded by this, as is all else. */
+        private final PriorityQueue<Task<?>> tasks = new PriorityQueue<>();
 
-    void advance(long nanos) {
-        long end = now() + nanos;
-        for (Task<?> next = nextUntil(end); next != null; next = nextUntil(end)) {
-            // Not under the lock: it may want to know the time, or to be called again.
-            next.run();
-        }
-    }
+        private long now;
+        private long added;
 
-    /** The next task, at whose time it is now; null at the end. */
-    private synchronized Task<?> nextUntil(long end) {
-        Task<?> next = tasks.peek();
-        if (next == null || next.due > end) {
-            now = Math.max(now, end);
-            return null;
+        /** ns since the start. */
+        synchronized long now() {
+            return now;
         }
-        now = Math.max(now, next.due);
-        return tasks.poll();
+
+        void advance(long nanos) {
+            long end = now() + nanos;
+            for (Task<?> next = nextUntil(end); next != null; next = nextUntil(end)) {
+                // Not under the lock: it may want to know the time, or to be called again.
+                next.run();
+            }
+        }
+
+        /** The next task, at whose time it is now; null at the end. */
+        private synchronized Task<?> nextUntil(long end) {
+            Task<?> next = tasks.peek();
+            if (next == null || next.due > end) {
+                now = Math.max(now, end);
+                return null;
+            }
+            now = Math.max(now, next.due);
+            return tasks.poll();
+        }
     }
 
     @Override
-    public synchronized <V> ScheduledFuture<V> schedule(Callable<V> call, long delay, TimeUnit unit) {
-        if (shutdown) {
-            throw new RejectedExecutionException("closed");
+    public <V> ScheduledFuture<V> schedule(Callable<V> call, long delay, TimeUnit unit) {
+        synchronized (timeline) {
+            if (shutdown) {
+                throw new RejectedExecutionException("closed");
+            }
+            Task<V> task = new Task<>(call, timeline.now + Math.max(0, unit.toNanos(delay)), timeline.added++);
+            timeline.tasks.add(task);
+            return task;
         }
-        Task<V> task = new Task<>(call, now + Math.max(0, unit.toNanos(delay)), added++);
-        tasks.add(task);
-        return task;
     }
 
     @Override
@@ -105,9 +119,11 @@ final class ManualScheduler extends AbstractExecutorService implements Scheduled
     }
 
     @Override
-    public synchronized void shutdown() {
-        shutdown = true;
-        tasks.clear();
+    public void shutdown() {
+        synchronized (timeline) {
+            shutdown = true;
+            timeline.tasks.removeIf(task -> task.owner().equals(this));
+        }
     }
 
     @Override
@@ -117,8 +133,10 @@ final class ManualScheduler extends AbstractExecutorService implements Scheduled
     }
 
     @Override
-    public synchronized boolean isShutdown() {
-        return shutdown;
+    public boolean isShutdown() {
+        synchronized (timeline) {
+            return shutdown;
+        }
     }
 
     @Override

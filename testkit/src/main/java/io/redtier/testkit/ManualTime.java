@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * Thread-safe.
  */
 public final class ManualTime implements Time {
-    private final ManualScheduler scheduler = new ManualScheduler();
+    private final ManualScheduler.Timeline timeline = new ManualScheduler.Timeline();
     private final Clock clock = new Clock() {
         @Override
         public ZoneId getZone() {
@@ -27,7 +27,7 @@ public final class ManualTime implements Time {
 
         @Override
         public Instant instant() {
-            return start.plusNanos(scheduler.now());
+            return start.plusNanos(timeline.now());
         }
     };
     private final Instant start;
@@ -47,7 +47,7 @@ public final class ManualTime implements Time {
         if (by.isNegative()) {
             throw new IllegalArgumentException("cannot advance the time by " + by + "; use a duration of 0 or more");
         }
-        scheduler.advance(by.toNanos());
+        timeline.advance(by.toNanos());
     }
 
     @Override
@@ -57,12 +57,12 @@ public final class ManualTime implements Time {
 
     @Override
     public long nanoTime() {
-        return scheduler.now();
+        return timeline.now();
     }
 
-    /** One for all, since all is done in the thread that moves the time on. */
+    /** Returns a scheduler whose tasks run in the thread that advances the time. */
     @Override
     public ScheduledExecutorService scheduler(String name, int threads) {
-        return scheduler;
+        return new ManualScheduler(timeline);
     }
 }

@@ -64,6 +64,26 @@ class InMemoryJobsTest {
     }
 
     @Test
+    void aRunningJobIsKeptWhileTheClockAdvancesAlsoAfterOtherWorkersHaveStopped() {
+        try (InMemoryRedtier kit = InMemoryRedtier.start(policies(2))) {
+            Queue<String> mail = kit.redtier().queue("mail", String.class);
+            mail.work(job -> {}).close();
+            List<QueueStats> seen = new CopyOnWriteArrayList<>();
+            mail.add(NewJob.of("ann").withId("long"));
+
+            mail.work(job -> {
+                kit.time().advance(Duration.ofMinutes(15));
+                seen.add(mail.stats());
+            });
+
+            eventually().until(() -> seen, stats -> !stats.isEmpty());
+            assertThat(seen).containsExactly(new QueueStats(0, 1, 0, 0, Duration.ZERO));
+            eventually().until(mail::stats, new QueueStats(0, 0, 0, 0, Duration.ZERO)::equals);
+            assertThat(mail.job("long").orElseThrow().attempts()).isOne();
+        }
+    }
+
+    @Test
     void theRateFollowsTheClockOfTheKit() {
         String json = POLICIES.formatted("5, \"rate\": {\"limit\": 1, \"window\": \"1h\"}");
         try (InMemoryRedtier kit = InMemoryRedtier.start(PolicyDocuments.read(json.getBytes(StandardCharsets.UTF_8)))) {

@@ -38,8 +38,8 @@ public class QueueSpec {
     private QueueBackoff backoff;
 
     @JsonPropertyDescription(
-            "Time without a heartbeat from a worker after which its job is given to another worker. A job that takes "
-                    + "longer must report progress. At least 1s. Default: 30s.")
+            "How soon the job of a dead worker moves on: the time without a heartbeat after which its attempt fails. The"
+                    + " library and the sidecar send the heartbeat while a job runs. At least 1s. Default: 30s.")
     @Pattern(Durations.PATTERN)
     @Size(max = Durations.MAX_LENGTH)
     @ValidationRule(
@@ -47,6 +47,16 @@ public class QueueSpec {
             message = "use a duration of at least 1s, such as 30s or 5m")
     @Default("30s")
     private String visibilityTimeout;
+
+    @JsonPropertyDescription(
+            "Time after which the attempt of a job that reports no progress fails. Each report restarts it. At least 1s."
+                    + " Default: 10m or five times visibilityTimeout, whichever is longer.")
+    @Pattern(Durations.PATTERN)
+    @Size(max = Durations.MAX_LENGTH)
+    @ValidationRule(
+            value = Durations.VALID + " && duration(self) >= duration('1s')",
+            message = "use a duration of at least 1s, such as 30s or 5m")
+    private String timeout;
 
     @JsonPropertyDescription(
             "How long a completed job is remembered. During this time, a job with the same ID is not added again. "

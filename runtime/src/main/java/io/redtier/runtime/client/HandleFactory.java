@@ -304,7 +304,8 @@ public final class HandleFactory implements AutoCloseable {
                 new QueueMeters(scopes.queue(name), name),
                 tracing,
                 workers().members(),
-                app);
+                app,
+                time);
     }
 
     /** @param policy its name, or {@code <namespace>/<name>}; null: the only one */

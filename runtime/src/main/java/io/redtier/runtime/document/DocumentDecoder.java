@@ -199,7 +199,8 @@ final class DocumentDecoder {
                 node.duration("keepCompleted", Duration.ofHours(1), Duration.ZERO),
                 (int) node.integer("maxDeadLetters", MAX_DEAD_LETTERS, 1, MAX_DEAD_LETTERS),
                 node.bool("paused", false),
-                node.has("rate") ? queueRate(node.object("rate")) : null);
+                node.has("rate") ? queueRate(node.object("rate")) : null,
+                node.has("timeout") ? node.duration("timeout", null, Duration.ofSeconds(1)) : null);
     }
 
     private static QueueEntry.Rate queueRate(DocumentNode node) {

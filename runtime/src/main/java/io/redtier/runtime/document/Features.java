@@ -28,6 +28,7 @@ public final class Features {
             "maxDeadLetters",
             "paused",
             "queueRate",
+            "queueTimeout",
             "loadLimit",
             "staleIfError",
             "purgeOnOverflow",

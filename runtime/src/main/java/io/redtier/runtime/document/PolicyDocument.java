@@ -293,7 +293,8 @@ public record PolicyDocument(
                     current.keepCompleted(),
                     current.maxDeadLetters(),
                     current.paused(),
-                    current.rate());
+                    current.rate(),
+                    current.timeout());
         }
 
         /** Returns a cache in this location, with the current settings for pending changes. */

@@ -27,7 +27,7 @@ enum AttemptEnd {
         if (error instanceof DoNotRetryException) {
             return DEAD;
         }
-        if (stop == Stop.SILENT) {
+        if (stop == Stop.TIMEOUT || stop == Stop.LOST) {
             return failure(job, maxAttempts);
         }
         if (error instanceof JobReturnedException) {

@@ -33,8 +33,7 @@ final class AttemptRecorder {
 
     /** Returns false if another worker has the job. May be called again if it throws. */
     boolean record(Throwable error, Stop stop) {
-        String text =
-                JobErrors.describe(error, stop, job.timedOut(), site.policy().visibilityTimeout());
+        String text = JobErrors.describe(error, stop, job.timedOut(), site.policy());
         if (error instanceof UnreadablePayload) {
             return unreadable(error, text);
         }

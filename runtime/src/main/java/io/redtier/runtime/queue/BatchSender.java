@@ -135,9 +135,10 @@ final class BatchSender<T> {
 
     private void exchange(Site site, JobReservation reservation, JobBatch batch, List<JobRun<T>> runs) {
         // Before the call, since Redis starts the timeout later.
-        long before = System.nanoTime();
+        long before = slots.nanoTime();
+        long sent = System.nanoTime();
         JobBatch.Reply reply = batch.send(site);
-        long roundTrip = System.nanoTime() - before;
+        long roundTrip = System.nanoTime() - sent;
         reservation.replied(batch, reply);
         complete(runs, reply);
         for (Claimed job : reply.begun()) {

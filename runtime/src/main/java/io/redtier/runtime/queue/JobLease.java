@@ -1,89 +1,145 @@
 package io.redtier.runtime.queue;
 
+import static io.redtier.runtime.redis.script.ScriptValues.isOne;
+
 import io.redtier.runtime.RedisUnavailableException;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.QueueStore.Claimed;
 import io.redtier.runtime.queue.StreamQueue.Site;
+import io.redtier.runtime.redis.ScheduledCalls;
+import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks and extends the visibility timeout of a running job. Thread-safe. */
+/** Keeps a running job from other workers, for {@code visibilityTimeout} after each heartbeat or report. Thread-safe. */
 final class JobLease {
     private static final Logger LOG = LoggerFactory.getLogger(JobLease.class);
+    /** Lets the heartbeats of one check share a round trip. */
+    private static final long GATHER_NANOS = Duration.ofMillis(5).toNanos();
+
+    private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
+    private static final byte[] NO_EVENT = {};
 
     private final Site site;
     private final Claimed job;
+    private final Time time;
     private final Supplier<byte[]> progressEvent;
-    /** The last extension, if Redis has not recorded it. */
-    private final AtomicReference<Extension> unsent = new AtomicReference<>();
-    /** {@link System#nanoTime} before the last call that began or extended the job. */
+    /** The last progress, if Redis has not recorded it. */
+    private final AtomicReference<Integer> unsent = new AtomicReference<>();
+    /** {@link Time#nanoTime} before the last call that began or extended the job. */
     private volatile long confirmed;
 
-    private record Extension(Integer percent) {}
+    private volatile boolean beating;
+    /** Whether Redis has refused an extension, or the job has left this process. */
+    private volatile boolean ended;
 
-    JobLease(Site site, Claimed job, long confirmed, Supplier<byte[]> progressEvent) {
+    JobLease(Site site, Claimed job, Time time, long confirmed, Supplier<byte[]> progressEvent) {
         this.site = site;
         this.job = job;
+        this.time = time;
         this.confirmed = confirmed;
         this.progressEvent = progressEvent;
     }
 
-    boolean hasExpired() {
-        return nanosLeft() <= 0;
+    /** Returns whether another worker has the job, or may have it because a heartbeat is overdue. */
+    boolean isLost() {
+        return ended || (beating && nanosLeft() <= 0);
+    }
+
+    private long nanos() {
+        return site.policy().visibilityTimeout().toNanos();
     }
 
     private long nanosLeft() {
-        return confirmed + site.policy().visibilityTimeout().toNanos() - System.nanoTime();
+        return confirmed + nanos() - time.nanoTime();
     }
 
     /**
-     * Extends the lease, or leaves that to {@link #retryUnsent}. Returns false if another worker has the job.
+     * Extends the lease, or leaves that to the heartbeat. Returns false if another worker has the job.
      *
      * @param percent the progress, or null
      * @throws RedisUnavailableException only after the lease has expired
      */
     boolean extend(Integer percent) {
-        Extension earlier = unsent.getAndSet(null);
-        Extension extension = percent == null && earlier != null ? earlier : new Extension(percent);
+        Integer earlier = unsent.getAndSet(null);
+        Integer latest = percent == null ? earlier : percent;
+        long before = time.nanoTime();
         try {
             // The other half of the lease is left to the handler.
-            return send(extension, Duration.ofNanos(nanosLeft() / 2));
+            return note(site.store().redis().evalWithin(extension(latest), Duration.ofNanos(nanosLeft() / 2)), before);
         } catch (RedisUnavailableException e) {
-            if (hasExpired()) {
+            if (nanosLeft() <= 0) {
                 throw e;
             }
-            unsent.set(extension);
+            unsent.set(latest);
             return true;
         }
     }
 
-    boolean hasUnsent() {
-        return unsent.get() != null;
+    boolean needsHeartbeat() {
+        return wantsHeartbeat(nanos() / 3);
     }
 
-    /** Tries once to send the extension that Redis has not recorded. */
-    void retryUnsent() {
-        Extension extension = unsent.get();
-        try {
-            if (extension != null) {
-                send(extension, Duration.ZERO);
-                unsent.compareAndSet(extension, null);
-            }
-        } catch (RedisUnavailableException e) {
-            LOG.debug("job {} could not be extended yet", Masks.jobId(job.id()), e);
+    /** Sends a heartbeat in the background if one is needed now or soon, so that jobs of different ages share round trips. */
+    void joinHeartbeat(ScheduledCalls calls) {
+        if (wantsHeartbeat(nanos() / 6)) {
+            calls.add(site.store().redis(), GATHER_NANOS, new Heartbeat());
         }
     }
 
-    private boolean send(Extension extension, Duration maxWait) {
-        long before = System.nanoTime();
-        Duration timeout = site.policy().visibilityTimeout();
-        boolean held = site.store().extend(job, timeout, extension.percent(), progressEvent.get(), maxWait);
-        if (held) {
+    private boolean wantsHeartbeat(long afterNanos) {
+        return !beating && !ended && (time.nanoTime() - confirmed >= afterNanos || unsent.get() != null);
+    }
+
+    /** Sends no more heartbeats. */
+    void end() {
+        ended = true;
+    }
+
+    private ScriptCall extension(Integer percent) {
+        byte[] event = percent == null ? NO_EVENT : progressEvent.get();
+        return site.store().extension(job, site.policy().visibilityTimeout(), percent, event);
+    }
+
+    private synchronized boolean note(Object reply, long before) {
+        if (!isOne(reply)) {
+            ended = true;
+        } else if (before - confirmed > 0) {
             confirmed = before;
         }
-        return held;
+        return isOne(reply);
+    }
+
+    /** One heartbeat, which is repeated until Redis answers it. */
+    private final class Heartbeat extends ScheduledCalls.Task {
+        private long before;
+        private Integer percent;
+
+        Heartbeat() {
+            beating = true;
+        }
+
+        @Override
+        protected ScriptCall call() {
+            before = time.nanoTime();
+            percent = unsent.get();
+            return ended ? null : extension(percent);
+        }
+
+        @Override
+        protected long onReply(Object reply) {
+            if (reply instanceof RedisUnavailableException e) {
+                LOG.debug("the heartbeat of job {} failed, retrying", Masks.jobId(job.id()), e);
+                return RETRY_NANOS;
+            }
+            note(reply, before);
+            unsent.compareAndSet(percent, null);
+            beating = false;
+            return -1;
+        }
     }
 }

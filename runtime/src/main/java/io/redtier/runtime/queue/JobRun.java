@@ -12,14 +12,13 @@ import io.redtier.runtime.thread.Sleep;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs one attempt of a job and reports its end to Redis. The attempt expires at a deadline of this process' monotonic
- * clock, which each sign of life moves.
- */
+/** Runs one attempt of a job, ends it if it reports no progress for the queue's timeout, and reports its end to Redis. */
 final class JobRun<T> {
     private static final Logger LOG = LoggerFactory.getLogger(JobRun.class);
     private static final long PAUSE_MILLIS = 200;
@@ -33,7 +32,7 @@ final class JobRun<T> {
     private final Site site;
     private final Claimed claimed;
     private final JobLease lease;
-    private long started;
+    private volatile long started;
     private long handlerNanos;
     /** Null if the handler has succeeded. */
     private Throwable error;
@@ -41,19 +40,32 @@ final class JobRun<T> {
     private volatile int progress;
     private volatile String resultJson;
 
-    /** Guarded by this: what interrupts the handler while it runs, and why it was interrupted. */
+    /** {@link System#nanoTime} when the attempt began or last reported progress. */
+    private volatile long progressed;
+
+    /** Guarded by this, like the next four fields: what interrupts the handler while it runs. */
     private Runnable interrupter;
 
+    /** The thread of a blocking handler while it runs. */
+    private Thread thread;
+
     private Stop stopped = Stop.NONE;
+    private boolean ended;
+    /** How many threads must still call {@link #leave}. */
+    private int holders = 1;
+
+    private volatile boolean timedOut;
     private volatile boolean abandoned;
 
-    /** @param before {@link System#nanoTime} before the job was claimed */
+    /** @param before {@link JobSlots#nanoTime} before the job was claimed */
     JobRun(QueueWork<T> work, JobReservation origin, Site site, Claimed claimed, long before) {
         this.work = work;
         this.site = site;
         this.claimed = claimed;
         this.origin = origin;
-        this.lease = new JobLease(site, claimed, before, () -> event(JobEvent.Type.Progress));
+        this.progressed = System.nanoTime();
+        this.started = progressed;
+        this.lease = new JobLease(site, claimed, work.time(), before, () -> event(JobEvent.Type.Progress));
     }
 
     long bytes() {
@@ -71,7 +83,7 @@ final class JobRun<T> {
     void start(Runnable handled) {
         started = System.nanoTime();
         if (claimed.timedOut()) {
-            ended(new IOException("its worker died, or was silent for longer than visibilityTimeout"), handled);
+            ended(new IOException("its worker died, or sent no heartbeat for visibilityTimeout"), handled);
         } else if (work.isAsync()) {
             var unused =
                     work.app().callIsolated(this::handleAsync).whenComplete((done, failure) -> ended(failure, handled));
@@ -81,9 +93,17 @@ final class JobRun<T> {
     }
 
     private void ended(Throwable failure, Runnable handled) {
-        error = failure;
-        handlerNanos = System.nanoTime() - started;
+        end(failure);
         handled.run();
+    }
+
+    /** Notes the outcome, unless the attempt has one. */
+    private synchronized void end(Throwable failure) {
+        if (!ended) {
+            ended = true;
+            error = failure;
+            handlerNanos = System.nanoTime() - started;
+        }
     }
 
     boolean hasSucceeded() {
@@ -111,7 +131,10 @@ final class JobRun<T> {
         }
         AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress, handlerNanos);
         Stop stop = stopped();
-        if (!persist(() -> recorder.record(error, stop)) && !claimed.timedOut()) {
+        boolean recorded = persist(() -> recorder.record(error, stop));
+        // A handler that has timed out may still hold the job.
+        lease.end();
+        if (!recorded && !claimed.timedOut()) {
             reportLost();
         }
     }
@@ -141,7 +164,7 @@ final class JobRun<T> {
     private Throwable handle() {
         try {
             T payload = work.codec().decodeForHandler(claimed.payload());
-            if (!interruptWith(Thread.currentThread()::interrupt)) {
+            if (!interruptWith(Thread.currentThread()::interrupt, Thread.currentThread())) {
                 return notStarted();
             }
             work.handler().handle(new Handle(payload));
@@ -152,6 +175,7 @@ final class JobRun<T> {
         } finally {
             synchronized (this) {
                 interrupter = null;
+                thread = null;
                 // Clears our own interrupt: the thread still has to report to Redis.
                 Thread.interrupted();
             }
@@ -165,9 +189,9 @@ final class JobRun<T> {
                 return CompletableFuture.failedFuture(notStarted());
             }
             CompletableFuture<Void> attempt = work.asyncHandler().start(new Handle(payload));
-            Runnable abort =
-                    () -> attempt.completeExceptionally(new WorkerTerminatingException("its worker was stopped"));
-            if (!interruptWith(abort)) {
+            Runnable abort = () -> attempt.completeExceptionally(
+                    timedOut ? new TimeoutException() : new WorkerTerminatingException("its worker was stopped"));
+            if (!interruptWith(abort, null)) {
                 abort.run();
             }
             return attempt;
@@ -177,7 +201,8 @@ final class JobRun<T> {
     }
 
     /** Returns false if the job was interrupted before. */
-    private synchronized boolean interruptWith(Runnable action) {
+    private synchronized boolean interruptWith(Runnable action, Thread handler) {
+        thread = handler;
         interrupter = action;
         return stopped == Stop.NONE;
     }
@@ -191,16 +216,17 @@ final class JobRun<T> {
      * would run again.
      */
     private boolean persist(BooleanSupplier call) {
-        long end = System.nanoTime() + MAX_PERSIST_TIME.toNanos();
+        long since = System.nanoTime();
         int refusals = 0;
         while (true) {
             try {
                 return call.getAsBoolean();
             } catch (RuntimeException | Error e) {
-                long now = System.nanoTime();
+                long nanos = System.nanoTime() - since;
                 refusals = site.store().redis().current().isReachable() ? refusals + 1 : 0;
-                boolean refused = refusals > MAX_REFUSALS && lease.hasExpired();
-                if (abandoned || refused || now - end >= 0 || !Sleep.forMillis(PAUSE_MILLIS)) {
+                boolean refused = refusals > MAX_REFUSALS
+                        && nanos >= site.policy().visibilityTimeout().toNanos();
+                if (abandoned || refused || nanos >= MAX_PERSIST_TIME.toNanos() || !Sleep.forMillis(PAUSE_MILLIS)) {
                     LOG.warn(
                             "the result of job {} of queue \"{}\" could not be recorded in Redis: {}",
                             Masks.jobId(claimed.id()),
@@ -221,24 +247,46 @@ final class JobRun<T> {
         return lease;
     }
 
-    /** To be called about once a second while the job runs: it ends where it was claimed. */
+    /** To be called at least once a second while the job runs: it ends where it was claimed. */
     void noteUnfinished() {
         site.noteUnfinished();
     }
 
-    void interruptIfSilent() {
-        if (lease.hasExpired() && !work.isAsync()) {
-            interrupt(Stop.SILENT);
+    /** Fails the attempt if its timeout has passed, whatever its handler does next. If so, the caller must {@link #record} it. */
+    synchronized boolean timeOutIfDue() {
+        if (ended
+                || System.nanoTime() - progressed
+                        < TimeUnit.NANOSECONDS.convert(site.policy().effectiveTimeout())) {
+            return false;
+        }
+        TimeoutException timeout = new TimeoutException("the handler was here at its timeout");
+        if (thread != null) {
+            timeout.setStackTrace(thread.getStackTrace());
+        }
+        end(timeout);
+        timedOut = true;
+        holders++;
+        interrupt(Stop.TIMEOUT);
+        return true;
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    synchronized void interruptIfLost() {
+        if (!ended && !work.isAsync() && lease.isLost()) {
+            interrupt(Stop.LOST);
         }
     }
 
-    /** Returns the job of a silent handler while its workers stop; false if the handler is not silent. */
-    boolean interruptForStopIfSilent() {
-        boolean silent = lease.hasExpired();
-        if (silent) {
-            interruptForStop();
+    /** Returns whether the caller was the last to hold the job. */
+    synchronized boolean leave() {
+        holders--;
+        if (holders == 0) {
+            lease.end();
         }
-        return silent;
+        return holders == 0;
     }
 
     void interruptForStop() {
@@ -278,11 +326,6 @@ final class JobRun<T> {
         }
 
         @Override
-        public Duration visibilityTimeout() {
-            return site.policy().visibilityTimeout();
-        }
-
-        @Override
         public T payload() {
             return payload;
         }
@@ -312,7 +355,8 @@ final class JobRun<T> {
         }
 
         private void extend(Integer percent) {
-            if (!lease.extend(percent)) {
+            progressed = System.nanoTime();
+            if (timedOut || !lease.extend(percent)) {
                 throw new JobLostException(work.queue(), claimed.id());
             }
         }

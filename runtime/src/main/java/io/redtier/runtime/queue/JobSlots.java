@@ -8,13 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
  * Runs the jobs of one queue in this process. A job occupies a worker and its memory until its end is recorded in Redis, so a
- * crash repeats at most one job for each worker. Thread-safe.
+ * crash repeats at most one job for each worker. A handler that outlives its timeout keeps its worker, which bounds the threads.
+ * Thread-safe.
  */
 final class JobSlots<T> {
     private final QueueWork<T> work;
@@ -25,7 +25,7 @@ final class JobSlots<T> {
 
     private final FinishedJobs<JobRun<T>> finished = new FinishedJobs<>();
     private final ExecutorService executor;
-    private final AtomicBoolean extending = new AtomicBoolean();
+    private final JobWatch watch;
     private volatile boolean closed;
     private volatile boolean abandoned;
 
@@ -35,6 +35,12 @@ final class JobSlots<T> {
         AtomicInteger number = new AtomicInteger();
         this.executor = Executors.newCachedThreadPool(
                 task -> DaemonThreads.create(task, "redtier-queue-" + work.queue() + "-" + number.incrementAndGet()));
+        this.watch = new JobWatch(work.queue(), work.time(), busy, this::check);
+    }
+
+    /** Returns the time by which leases are measured. */
+    long nanoTime() {
+        return work.time().nanoTime();
     }
 
     /** Returns the jobs that wait for a batch to complete them. */
@@ -53,32 +59,40 @@ final class JobSlots<T> {
     /**
      * Starts a job, or throws if no thread is available. After {@link #close}, returns the job to its queue instead.
      *
-     * @param before {@link System#nanoTime} before the job was begun in Redis
+     * @param before {@link #nanoTime} before the job was begun in Redis
      */
     void start(JobReservation origin, Site site, Claimed job, long before) {
         JobRun<T> run = new JobRun<>(work, origin, site, job, before);
         busy.add(run);
         memory.hold(job.bytes());
+        try {
+            watch.wake();
+            if (!closed && !work.isAsync()) {
+                executor.execute(() -> run.start(() -> handled(run, this::record)));
+                return;
+            }
+        } catch (RuntimeException | Error e) {
+            release(run);
+            throw e;
+        }
         if (closed) {
             if (abandoned) {
                 run.abandon();
             }
             run.interruptForStop();
-            run.start(() -> record(run));
-        } else if (work.isAsync()) {
-            run.start(() -> handled(run, this::recordSeparately));
+            run.start(() -> handled(run, this::record));
         } else {
-            try {
-                executor.execute(() -> run.start(() -> handled(run, this::record)));
-            } catch (RuntimeException | Error e) {
-                release(run);
-                throw e;
-            }
+            run.start(() -> handled(run, this::recordSeparately));
         }
     }
 
     /** @param recorder gets a job that no batch completes */
     private void handled(JobRun<T> run, Consumer<JobRun<T>> recorder) {
+        if (run.hasTimedOut()) {
+            release(run);
+            finished.wake();
+            return;
+        }
         boolean batched = false;
         try {
             batched = run.hasSucceeded() && finished.offer(run);
@@ -87,6 +101,18 @@ final class JobSlots<T> {
                 recorder.accept(run);
             }
         }
+    }
+
+    private void check() {
+        for (JobRun<T> run : busy) {
+            if (run.timeOutIfDue()) {
+                // The handler may ignore its interrupt.
+                recordSeparately(run);
+            }
+            run.interruptIfLost();
+            run.noteUnfinished();
+        }
+        retryUnrecorded();
     }
 
     /** Records the end of a job on another thread, which retries until Redis accepts it. */
@@ -102,31 +128,12 @@ final class JobSlots<T> {
         }
     }
 
-    /** Retries the jobs for which {@link #recordSeparately} found no thread, and the extensions that have failed. */
-    void retryUnrecorded() {
-        retryExtensions();
+    /** Retries the jobs for which {@link #recordSeparately} found no thread. */
+    private void retryUnrecorded() {
         for (JobRun<T> run : Set.copyOf(unrecorded)) {
             if (unrecorded.remove(run)) {
                 recordSeparately(run);
             }
-        }
-    }
-
-    private void retryExtensions() {
-        if (abandoned || busy.stream().noneMatch(run -> run.lease().hasUnsent()) || extending.getAndSet(true)) {
-            return;
-        }
-        try {
-            executor.execute(() -> {
-                try {
-                    busy.forEach(run -> run.lease().retryUnsent());
-                } finally {
-                    extending.set(false);
-                }
-            });
-        } catch (RuntimeException | Error e) {
-            // No thread is available. The next call tries again.
-            extending.set(false);
         }
     }
 
@@ -139,8 +146,11 @@ final class JobSlots<T> {
         }
     }
 
-    /** Frees the worker and the memory of a job. */
+    /** Frees the worker and the memory of a job. After a timeout, both the handler and the recorder must call this method. */
     void release(JobRun<T> run) {
+        if (!run.leave()) {
+            return;
+        }
         memory.hold(-run.bytes());
         busy.remove(run);
         if (closed) {
@@ -171,6 +181,7 @@ final class JobSlots<T> {
     /** Leaves the jobs whose end is not recorded by now to the visibility timeout. */
     void abandon() {
         abandoned = true;
+        watch.close();
         busy.forEach(JobRun::abandon);
         retryUnrecorded();
         executor.shutdown();

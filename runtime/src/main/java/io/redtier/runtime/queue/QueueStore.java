@@ -159,9 +159,13 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
         return isOne(reply.get(0));
     }
 
-    /** False if another worker has it; {@code percent} null: only a sign of life. */
-    boolean extend(Claimed job, Duration silence, Integer percent, byte[] event, Duration maxWait) {
-        ScriptCall call = new ScriptCall(
+    /**
+     * Returns the call that extends a job's lease. It is safe to repeat, and replies 0 if another worker has the job.
+     *
+     * @param percent null for only a heartbeat
+     */
+    ScriptCall extension(Claimed job, Duration silence, Integer percent, byte[] event) {
+        return new ScriptCall(
                 EXTEND,
                 List.of(keys.ready(), keys.leases(), keys.meta(), keys.job(job.id())),
                 List.of(
@@ -172,7 +176,6 @@ record QueueStore(RedisConnection redis, QueueKeys keys) {
                         bytes(keys.events()),
                         event),
                 null);
-        return isOne(redis.evalWithin(call, maxWait));
     }
 
     JobRemoval removal() {

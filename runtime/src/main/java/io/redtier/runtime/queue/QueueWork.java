@@ -1,6 +1,7 @@
 package io.redtier.runtime.queue;
 
 import io.redtier.runtime.JobHandler;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.context.AppContext;
 
 /**
@@ -17,6 +18,7 @@ record QueueWork<T>(
         JobIntake intake,
         QueueMeters meters,
         AppContext app,
+        Time time,
         DeadLetterOverflow overflow) {
 
     QueueWork(
@@ -26,8 +28,9 @@ record QueueWork<T>(
             AsyncJobHandler<? super T> asyncHandler,
             JobIntake intake,
             QueueMeters meters,
-            AppContext app) {
-        this(queue, codec, handler, asyncHandler, intake, meters, app, new DeadLetterOverflow(queue, meters));
+            AppContext app,
+            Time time) {
+        this(queue, codec, handler, asyncHandler, intake, meters, app, time, new DeadLetterOverflow(queue, meters));
     }
 
     boolean isAsync() {

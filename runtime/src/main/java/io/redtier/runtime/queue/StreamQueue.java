@@ -8,6 +8,7 @@ import io.redtier.runtime.Listening;
 import io.redtier.runtime.NewJob;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.QueueStats;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.document.QueueEntry;
@@ -48,6 +49,7 @@ public final class StreamQueue<T> implements Queue<T> {
     private final JobSpans spans;
     private final Set<AutoCloseable> running;
     private final AppContext app;
+    private final Time time;
 
     /**
      * @param name     the queue's name in the document
@@ -67,7 +69,8 @@ public final class StreamQueue<T> implements Queue<T> {
             QueueMeters meters,
             Tracing tracing,
             Set<AutoCloseable> running,
-            AppContext app) {
+            AppContext app,
+            Time time) {
         this.name = name;
         this.codec = new JobCodec<>(name, json, type);
         this.policies = policies;
@@ -76,6 +79,7 @@ public final class StreamQueue<T> implements Queue<T> {
         this.spans = new JobSpans(name, tracing);
         this.running = running;
         this.app = app;
+        this.time = time;
     }
 
     @Override
@@ -137,12 +141,12 @@ public final class StreamQueue<T> implements Queue<T> {
         if (handler == null) {
             throw new IllegalArgumentException("the handler of queue \"" + name + "\" must not be null");
         }
-        return start(new QueueWork<>(name, codec, spans.traced(handler), null, intake, meters, app));
+        return start(new QueueWork<>(name, codec, spans.traced(handler), null, intake, meters, app, time));
     }
 
     /** Starts workers that hold no thread while a job runs. */
     public StreamWorkers<T> workAsync(AsyncJobHandler<? super T> handler, JobIntake intake) {
-        return start(new QueueWork<>(name, codec, null, spans.tracedAsync(handler), intake, meters, app));
+        return start(new QueueWork<>(name, codec, null, spans.tracedAsync(handler), intake, meters, app, time));
     }
 
     private StreamWorkers<T> start(QueueWork<T> work) {

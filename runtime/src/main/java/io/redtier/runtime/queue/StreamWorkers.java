@@ -13,7 +13,6 @@ import io.redtier.runtime.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,7 +28,6 @@ public final class StreamWorkers<T> implements Workers {
     public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FOR_GIVING_BACK = Duration.ofSeconds(3);
     private static final Duration AFTER_ERROR = Duration.ofMillis(200);
-    private static final Duration WATCH_INTERVAL = Duration.ofMillis(10);
 
     private static final Duration STATS_INTERVAL = Duration.ofSeconds(10);
 
@@ -45,7 +43,6 @@ public final class StreamWorkers<T> implements Workers {
     private volatile Duration shutdownTimeout = DEFAULT_SHUTDOWN_TIMEOUT;
     private boolean troubled;
     private long pauseNanos;
-    private long watched = System.nanoTime();
     private long statsTaken = System.nanoTime() - STATS_INTERVAL.toNanos();
 
     StreamWorkers(QueueWork<T> work, Supplier<Site> sites, PubSubNotifier notifier, Consumer<AutoCloseable> onClose) {
@@ -101,7 +98,6 @@ public final class StreamWorkers<T> implements Workers {
             try {
                 sender.await(pauseNanos);
                 pauseNanos = 0;
-                watch();
                 if (!slots.isClosed()) {
                     pauseNanos = claim();
                 }
@@ -115,16 +111,6 @@ public final class StreamWorkers<T> implements Workers {
                 // Not even logging works.
             }
             LockSupport.parkNanos(AFTER_ERROR.toNanos());
-        }
-    }
-
-    /** Precedes each claim, so that the handler's own thread usually records a timeout. */
-    private void watch() {
-        if (System.nanoTime() - watched >= WATCH_INTERVAL.toNanos()) {
-            watched = System.nanoTime();
-            slots.forEach(JobRun::interruptIfSilent);
-            slots.forEach(JobRun::noteUnfinished);
-            slots.retryUnrecorded();
         }
     }
 
@@ -183,7 +169,7 @@ public final class StreamWorkers<T> implements Workers {
     @Override
     public boolean stop(Duration patience) {
         slots.close();
-        boolean done = awaitJobs(patience);
+        boolean done = awaitEnd(patience.toNanos());
         if (!done) {
             slots.forEach(JobRun::interruptForStop);
             // Interrupted jobs are returned, which needs open connections.
@@ -196,24 +182,6 @@ public final class StreamWorkers<T> implements Workers {
         slots.abandon();
         onClose.accept(this);
         return done;
-    }
-
-    /** Watches the running jobs in place of the claiming thread, which has ended; false if one was not done in time. */
-    private boolean awaitJobs(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        AtomicBoolean silent = new AtomicBoolean();
-        while (deadline - System.nanoTime() > LONGEST_PAUSE
-                && !Thread.currentThread().isInterrupted()) {
-            if (awaitEnd(LONGEST_PAUSE)) {
-                return !silent.get();
-            }
-            slots.forEach(run -> {
-                silent.compareAndSet(false, run.interruptForStopIfSilent());
-                run.noteUnfinished();
-            });
-            slots.retryUnrecorded();
-        }
-        return awaitEnd(deadline - System.nanoTime()) && !silent.get();
     }
 
     private boolean awaitEnd(long nanos) {

@@ -136,6 +136,7 @@ class PolicyDocumentsTest {
         /queues/mail/maxAttempts | 101 | queues.mail.maxAttempts: 101 is out of range; use an integer from 1 to 100
         /queues/mail/backoff/initial | "2m" | queues.mail.backoff.max: "1m" is shorter than initial; use "2m" or more
         /queues/mail/backoff/factor | 1.5 | queues.mail.backoff.factor: 1.5 is not an integer; use an integer from 1 to 10
+        /queues/mail/timeout | "500ms" | queues.mail.timeout: "500ms" is too short; use "1s" or more
         /queues/mail/visibilityTimeout | "500ms" | queues.mail.visibilityTimeout: "500ms" is too short; use "1s" or more
         /queues/mail/cluster | "a/b" | queues.mail.cluster: "a/b" is not listed in clusters; use one of [shop/shop]
         /limits/per-user/rate/limit | -1 | limits.per-user.rate.limit: -1 is out of range; use an integer from 0 to 9223372036854775807; limits.per-user.rate.limit: 0 rejects every request; remove burst and queueSize, or use 1 or more

@@ -40,6 +40,18 @@ class QueueEntryTest {
         assertThat(rewrittenWith(fields + ",")).contains(fields);
     }
 
+    @Test
+    void aTimeoutIsWrittenOnlyIfItIsSet() {
+        assertThat(rewrittenWith("")).doesNotContain("\"timeout\"");
+        assertThat(rewrittenWith("\"timeout\":\"5s\",")).contains("\"timeout\":\"5s\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT30S,,PT10M", "PT3M,,PT15M", "PT30S,PT5S,PT5S"})
+    void theDefaultTimeoutFollowsALongVisibilityTimeout(Duration visibility, Duration timeout, Duration effective) {
+        assertThat(Documents.queue(1, visibility, timeout).effectiveTimeout()).isEqualTo(effective);
+    }
+
     private static QueueEntry withRate(int limit, String window) {
         String rate = "\"rate\":{\"limit\":%s,\"window\":\"%s\"},".formatted(limit, window);
         String json = json(Documents.queue(1, Duration.ofSeconds(30)))

@@ -4,6 +4,7 @@ import static io.redtier.testredis.Waits.eventually;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redtier.runtime.Time;
 import io.redtier.runtime.context.AppContext;
 import io.redtier.runtime.json.PayloadFormat;
 import io.redtier.runtime.redis.pubsub.PubSubNotifier;
@@ -24,7 +25,8 @@ class StreamWorkersTest {
                                 null,
                                 JobIntake.unrestricted(),
                                 new QueueMeters(new SimpleMeterRegistry(), "mail"),
-                                AppContext.plain()),
+                                AppContext.plain(),
+                                Time.system()),
                         () -> {
                             claims.incrementAndGet();
                             throw new OutOfMemoryError("for this test");

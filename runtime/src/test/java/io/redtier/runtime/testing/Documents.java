@@ -98,6 +98,11 @@ public final class Documents {
 
     /** A queue with three attempts, 100 ms and 200 ms apart. */
     public static QueueEntry queue(int workers, Duration visibilityTimeout) {
+        return queue(workers, visibilityTimeout, null);
+    }
+
+    /** @param timeout null for the default */
+    public static QueueEntry queue(int workers, Duration visibilityTimeout, Duration timeout) {
         return new QueueEntry(
                 CLUSTER,
                 "shop/catalog",
@@ -109,7 +114,8 @@ public final class Documents {
                 Duration.ofHours(1),
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
-                null);
+                null,
+                timeout);
     }
 
     /** Nothing but queues. */

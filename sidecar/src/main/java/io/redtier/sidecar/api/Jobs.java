@@ -8,7 +8,6 @@ import io.redtier.runtime.RawJson;
 import io.redtier.runtime.queue.JobTrace;
 import io.redtier.runtime.queue.StreamQueue;
 import io.redtier.sidecar.delivery.Deliveries;
-import io.redtier.sidecar.delivery.RunningDelivery;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
@@ -182,15 +181,13 @@ final class Jobs {
         handles.queue(call.name());
         int percent = call.target().number("percent", 0, 100, -1);
         int attempt = call.target().number("attempt", 1, Integer.MAX_VALUE, 0);
-        RunningDelivery delivery = deliveries
+        Job<?> job = deliveries
                 .running(call.name(), call.key())
                 // The handler of an attempt that timed out may still run when the same pod gets the next attempt.
-                .filter(running -> attempt == 0 || running.job().attempt() == attempt)
+                .filter(running -> attempt == 0 || running.attempt() == attempt)
                 .orElseThrow(() -> ApiException.jobLost(
                         "this job is not being delivered to this pod, so stop working on it; to keep a long job, report"
-                                + " progress more often than visibilityTimeout"));
-        delivery.noteProgress();
-        Job<?> job = delivery.job();
+                                + " progress more often than the queue's timeout"));
         call.then(
                 call.blocking(() -> {
                     if (percent < 0) {

@@ -26,9 +26,10 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
-/** Posts jobs to the app, on one event loop. Thread-safe, except for exchanges and timers, which belong to that event loop. */
+/** Posts jobs to the app, on one event loop. Thread-safe, except for exchanges, which belong to that event loop. */
 final class AppClient {
     private static final int CONNECT_MILLIS = 5000;
     /** The policies' {@code workers} bound the connections. */
@@ -43,6 +44,7 @@ final class AppClient {
     private final String host;
     private final int port;
     private final String authorization;
+    private final AtomicInteger exchanges = new AtomicInteger();
 
     /** Where the app last accepted a connection: {@link #host}, or the IPv6 loopback address. */
     private volatile String listeningOn;
@@ -67,10 +69,9 @@ final class AppClient {
     /**
      * A request to the app.
      *
-     * @param reuse   whether an open connection may be used
-     * @param sending runs on the event loop, so that calls have the order in which the app receives the requests
+     * @param reuse whether an open connection may be used
      */
-    record Request(String path, JobTrace trace, boolean reuse, Runnable sending) {}
+    record Request(String path, JobTrace trace, boolean reuse) {}
 
     AppClient(Vertx vertx, String host, ApiConfig config) {
         this.context = vertx.getOrCreateContext();
@@ -108,12 +109,9 @@ final class AppClient {
         context.runOnContext(now -> task.run());
     }
 
-    long setTimer(long millis, Runnable task) {
-        return context.owner().setTimer(millis, fired -> task.run());
-    }
-
-    void cancelTimer(long timer) {
-        context.owner().cancelTimer(timer);
+    /** Returns whether no exchange is in progress. */
+    boolean isIdle() {
+        return exchanges.get() == 0;
     }
 
     /**
@@ -143,11 +141,13 @@ final class AppClient {
             this.posted = posted;
             this.json = json;
             this.outcome = outcome;
+            exchanges.incrementAndGet();
         }
 
         private void end(Reply reply, Exception failure) {
             if (!ended) {
                 ended = true;
+                exchanges.decrementAndGet();
                 outcome.accept(reply, failure);
             }
         }
@@ -185,7 +185,6 @@ final class AppClient {
             } else if (ended) {
                 request.connection().close();
             } else {
-                posted.sending().run();
                 write(request, channel);
             }
         }

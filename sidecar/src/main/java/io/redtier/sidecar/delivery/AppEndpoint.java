@@ -7,12 +7,6 @@ import java.util.concurrent.Executor;
 /**
  * What the deliveries of all queues to the pod's app share.
  *
- * @param blocking runs what the event loop must not wait for: extensions of leases, and checks of the app's port
+ * @param blocking runs what the event loop must not wait for: checks of the app's port
  */
-record AppEndpoint(
-        AppClient client,
-        AppState state,
-        DeliveryTimeouts timeouts,
-        JobMemory memory,
-        Tracing tracing,
-        Executor blocking) {}
+record AppEndpoint(AppClient client, AppState state, JobMemory memory, Tracing tracing, Executor blocking) {}

@@ -1,5 +1,6 @@
 package io.redtier.sidecar.delivery;
 
+import io.redtier.runtime.Job;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.queue.JobMemory;
 import io.redtier.runtime.thread.DaemonThreads;
@@ -29,7 +30,6 @@ public final class Deliveries {
         AppEndpoint endpoint = new AppEndpoint(
                 new AppClient(vertx, appHost, config),
                 app,
-                new DeliveryTimeouts(System::nanoTime),
                 new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory, hasProxy)),
                 redtier.internals().traced().tracing(),
                 Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
@@ -41,7 +41,7 @@ public final class Deliveries {
     }
 
     /** Returns a job whose delivery is in progress. */
-    public Optional<RunningDelivery> running(String queue, String id) {
+    public Optional<Job<?>> running(String queue, String id) {
         return Optional.ofNullable(workers.get(queue))
                 .flatMap(worker -> worker.delivery().running(id));
     }

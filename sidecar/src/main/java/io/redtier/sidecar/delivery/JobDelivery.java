@@ -21,9 +21,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
     private final AppClient client;
     private final AppState app;
     private final Runnable pause;
-    private final Map<String, RunningDelivery> running = new ConcurrentHashMap<>();
+    private final Map<String, Job<?>> running = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
 
     /** @param pause stops this pod from taking jobs until the app is available */
@@ -57,7 +57,7 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
         this.pause = pause;
     }
 
-    Optional<RunningDelivery> running(String id) {
+    Optional<Job<?>> running(String id) {
         return Optional.ofNullable(running.get(id));
     }
 
@@ -67,11 +67,11 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
             throw returned("the app is stopping");
         }
         Attempt attempt = new Attempt(job);
-        running.put(job.id(), attempt.delivery);
+        running.put(job.id(), job);
         var unused = attempt.outcome.whenComplete((done, failure) -> {
-            running.remove(job.id(), attempt.delivery);
+            running.remove(job.id(), job);
             if (failure != null) {
-                client.runOnEventLoop(attempt.delivery::abort);
+                client.runOnEventLoop(attempt::abort);
             }
         });
         client.runOnEventLoop(() -> attempt.post(true));
@@ -82,20 +82,31 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
     private final class Attempt {
         private final Job<? extends RawJson> job;
         private final JobTrace trace;
-        private final RunningDelivery delivery;
         private final CompletableFuture<Void> outcome = new CompletableFuture<>();
+        /** Null unless a response is awaited. */
+        private AppClient.Exchange exchange;
 
         Attempt(Job<? extends RawJson> job) {
             this.job = job;
             this.trace = trace(((RunningJob) job).trace());
-            this.delivery = new RunningDelivery(job, endpoint);
         }
 
         void post(boolean first) {
-            guarded(() -> delivery.post(
-                    new AppClient.Request(path, trace, first, delivery::noteSending),
-                    envelope(job),
-                    (reply, failure) -> guarded(() -> ended(reply, failure, first))));
+            guarded(() -> {
+                exchange =
+                        client.prepare(new AppClient.Request(path, trace, first), envelope(job), (reply, failure) -> {
+                            exchange = null;
+                            guarded(() -> ended(reply, failure, first));
+                        });
+                exchange.connect();
+            });
+        }
+
+        /** Closes the connection if the response has not arrived. */
+        void abort() {
+            if (exchange != null) {
+                exchange.abort(new CancellationException());
+            }
         }
 
         private void ended(Reply reply, Exception failure, boolean first) {
@@ -129,9 +140,6 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
 
     /** Returns what a delivery without a response means for its job. Blocks. */
     private RuntimeException unanswered(Exception failure) {
-        if (failure instanceof TimeoutException) {
-            return failed(failure.getMessage());
-        }
         if (failure instanceof ConnectException) {
             app.noteListening(false);
             return returned("the app does not accept connections");

@@ -135,7 +135,7 @@ final class QueueWorker {
             if (app.isStopping()) {
                 return;
             }
-            if (endpoint.timeouts().isIdle() && !client.isListening()) {
+            if (client.isIdle() && !client.isListening()) {
                 app.noteListening(false);
                 return;
             }

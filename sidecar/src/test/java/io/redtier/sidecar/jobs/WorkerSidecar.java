@@ -33,7 +33,7 @@ final class WorkerSidecar implements AutoCloseable {
              "queues": {"mails": {%3$s}, "reports": {%3$s, "workers": 2}}}
             """;
     private static final String QUEUE = """
-            "cluster": "shop/shop", "keyPrefix": "%s", "maxAttempts": %s, "visibilityTimeout": "3s", "backoff": {"initial": "200ms"}""";
+            "cluster": "shop/shop", "keyPrefix": "%s", "maxAttempts": %s, "visibilityTimeout": "3s", "timeout": "10s", "backoff": {"initial": "200ms"}""";
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -48,6 +48,7 @@ final class CapacityPolicies {
                 HOUR,
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         return PolicyDocument.of(workload("app"), clusters(shards), caches, Map.of("payment", lock), limits)
                 .withQueues(Map.of("mails", queue))

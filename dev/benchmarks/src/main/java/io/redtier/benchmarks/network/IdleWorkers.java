@@ -34,6 +34,7 @@ final class IdleWorkers {
                 Duration.ZERO,
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
     }
 

@@ -192,6 +192,7 @@ record JobContest(RedisProcess redis, Path directory, Path jar, Path worker) {
                 Duration.ofHours(1),
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         return SidecarPolicies.document(redis, Map.of()).withQueues(Map.of("mails", mails, "java", mails));
     }

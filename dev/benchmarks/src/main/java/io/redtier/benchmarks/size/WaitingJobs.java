@@ -41,6 +41,7 @@ final class WaitingJobs {
                 Duration.ZERO,
                 QueueEntry.DEFAULT_MAX_DEAD_LETTERS,
                 false,
+                null,
                 null);
         try (Redtier redtier = Policies.connected(Redtier.builder()
                 .document(Policies.document(redis.address(), Map.of(), false)

@@ -81,6 +81,7 @@ class PolicyContractTest {
                 maxAttempts: 1
                 backoff: {initial: 1ms, factor: 1, max: 1h}
                 visibilityTimeout: 1s
+                timeout: 1s
                 keepCompleted: 1s
                 maxDeadLetters: 5
                 paused: true

@@ -48,8 +48,8 @@ public interface DeclaredQueues {
         Optional<String> backoffMax();
 
         /**
-         * Time without a heartbeat from a worker after which its job is given to another worker. A job that takes
-         * longer must report progress. At least 1s. Default: 30s.
+         * How soon the job of a dead worker moves on: the time without a heartbeat after which its attempt fails. The
+         * library and the sidecar send the heartbeat while a job runs. At least 1s. Default: 30s.
          */
         Optional<String> visibilityTimeout();
 
@@ -75,5 +75,11 @@ public interface DeclaredQueues {
         /** The period over which the starts are spread. At least 1s. Default: 1s. */
         @WithName("rate.window")
         Optional<String> rateWindow();
+
+        /**
+         * Time after which the attempt of a job that reports no progress fails. Each report restarts it. At least 1s.
+         * Default: 10m or five times visibilityTimeout, whichever is longer.
+         */
+        Optional<String> timeout();
     }
 }
