@@ -28,6 +28,15 @@ public record CliSession(CliTarget target, List<String> arguments, Input input, 
 
     /** Runs the client on the standard streams of this process, and returns its exit code. */
     public int run(Kubectl kubectl) {
+        return kubectl.attach(command(), input != Input.NONE);
+    }
+
+    /** Runs the client with an empty {@link Input#STREAM}, and returns what it prints. */
+    public String output(Kubectl kubectl) {
+        return kubectl.run(command());
+    }
+
+    private List<String> command() {
         List<String> command = new ArrayList<>(List.of(
                 "exec",
                 target.pod(),
@@ -39,7 +48,7 @@ public record CliSession(CliTarget target, List<String> arguments, Input input, 
         command.add(input == Input.NONE ? "no-input" : "input");
         command.add(Long.toString(Math.max(1, connectTimeout.toSeconds())));
         command.addAll(arguments);
-        return kubectl.attach(command, input != Input.NONE);
+        return command;
     }
 
     /** Omits comments and indentation, because the script is part of a URL, whose length proxies limit. */

@@ -12,6 +12,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             QueueStatusCommand.class,
             DeadLettersCommand.class,
+            PayloadCommand.class,
             DeadLetterChangeCommand.Retry.class,
             DeadLetterChangeCommand.Discard.class,
             QueuePauseCommand.Pause.class,

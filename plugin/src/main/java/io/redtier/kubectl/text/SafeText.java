@@ -25,6 +25,24 @@ public final class SafeText {
         return safe == null ? text : safe.toString();
     }
 
+    /** Returns valid JSON on one line and with the same meaning, in which such characters are JSON escapes. */
+    public static String ofJson(String json) {
+        StringBuilder safe = new StringBuilder(json.length());
+        json.codePoints().forEach(character -> {
+            if (isPlain(character)) {
+                safe.appendCodePoint(character);
+            } else if (character < ' ') {
+                // JSON allows these only as whitespace between tokens.
+                safe.append(' ');
+            } else {
+                for (char unit : Character.toChars(character)) {
+                    safe.append(String.format(Locale.ROOT, "\\u%04x", (int) unit));
+                }
+            }
+        });
+        return safe.toString();
+    }
+
     private static boolean isPlain(int character) {
         return switch (Character.getType(character)) {
             case Character.CONTROL,

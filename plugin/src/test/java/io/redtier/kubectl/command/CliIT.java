@@ -69,6 +69,28 @@ class CliIT {
     }
 
     @Test
+    void aPayloadComesFromRedisWholeAndSafeForATerminal() throws Exception {
+        pods.createQueue("worker", "shop");
+        String id = "a \"$(id)\" *";
+        String large = "x".repeat(1_000_000);
+        String payload = "{\"to\":\n\"ä\u009b\u202e\\u001b\\\\\",\"sum\":1.10,\"text\":\"" + large + "\"} \t \t";
+        String safe = "{\"to\": \"ä\\u009b\\u202e\\u001b\\\\\",\"sum\":1.10,\"text\":\"" + large + "\"}";
+        String key = "worker:queue:{mails}:job:";
+        cli(payload, "shop", "--", "-x", "HSET", key + id, "state", "Dead", "error", "no\033[2J", "payload");
+        cli("", "shop", "--", "HSET", key + "broken", "state", "Dead", "payload", "\033[2J");
+        Program plugin = new Program(KUBERNETES.cluster().kubeconfig());
+
+        assertThat(plugin.run("queue", "payload", "worker", "mails", id)).isEqualTo(new Result(0, safe + "\n", ""));
+        assertThat(plugin.run("queue", "payload", "worker", "mails", id, "-o", "json")
+                        .out())
+                .isEqualTo("{\"id\":\"a \\\"$(id)\\\" *\",\"state\":\"Dead\",\"error\":\"no\\u001B[2J\",\"payload\":"
+                        + safe + "}\n");
+        assertThat(plugin.run("queue", "payload", "worker", "mails", "broken").out())
+                .isEqualTo("\"\\u001B[2J\"\n");
+        assertFails(plugin.run("queue", "payload", "worker", "mails", "other"), 4, "no unfinished job 'other'");
+    }
+
+    @Test
     void readsTheInputAndReportsAnErrorReply() throws Exception {
         assertThat(cli("text", "shop", "--", "-x", "SET", "key")).isEqualTo(new Result(0, "OK\n", ""));
 
@@ -116,6 +138,11 @@ class CliIT {
         assertThat(cli(join, "wide", "--pod=wide-1")).isEqualTo(new Result(0, "OK\nOK\n", ""));
 
         eventually().until(() -> cli("", "wide", "--", "SET", "key", "1"), new Result(0, "OK\n", "")::equals);
+
+        pods.createQueue("sharded", "wide");
+        cli("", "wide", "--", "HSET", "worker:queue:{mails}:job:1", "state", "Dead", "payload", "[1]");
+        assertThat(new Program(KUBERNETES.cluster().kubeconfig()).run("queue", "payload", "sharded", "mails", "1"))
+                .isEqualTo(new Result(0, "[1]\n", ""));
     }
 
     @Slow

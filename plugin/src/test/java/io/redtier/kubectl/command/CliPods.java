@@ -46,6 +46,30 @@ record CliPods(KubernetesClient client) {
         client.resource(files.build()).create();
     }
 
+    /** Creates a CachePolicy with the queue "mails", and its published document. */
+    void createQueue(String policy, String cluster) {
+        client.resourceList("""
+                apiVersion: redtier.io/v1
+                kind: CachePolicy
+                metadata: {name: %2$s, namespace: default}
+                spec:
+                  clusterRef: {name: %1$s}
+                  targetRefs: [{kind: Deployment, name: worker}]
+                  keyPrefix: "worker:"
+                  queues: {mails: {}}
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: %2$s, namespace: default, labels: {redtier.io/component: policy}}
+                data:
+                  policies.json: |
+                    {"schemaVersion": 1, "generation": 1,
+                     "workload": {"namespace": "default", "kind": "Deployment", "name": "worker"},
+                     "clusters": {"default/%1$s": {"mode": "Standalone", "endpoints": ["127.0.0.1:6379"]}},
+                     "queues": {"mails": {"cluster": "default/%1$s", "policy": "default/%2$s", "keyPrefix": "worker:"}}}
+                """.formatted(cluster, policy)).create();
+    }
+
     void createPod(String cluster, String name, String component, String image, String options) {
         client.resource("""
                 apiVersion: v1
