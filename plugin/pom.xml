@@ -18,6 +18,12 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>${jspecify.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.redtier</groupId>
       <artifactId>redtier-crds</artifactId>
     </dependency>
