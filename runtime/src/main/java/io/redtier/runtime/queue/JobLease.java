@@ -10,6 +10,7 @@ import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.runtime.redis.script.ScriptCall;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -137,7 +138,7 @@ final class JobLease {
                 return RETRY_NANOS;
             }
             note(reply, before);
-            unsent.compareAndSet(percent, null);
+            unsent.updateAndGet(latest -> Objects.equals(latest, percent) ? null : latest);
             beating = false;
             return -1;
         }
