@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,27 @@ class JobResponsesIT {
         assertThat(outcome("twice", "behind")).isEqualTo("delayed after 1 attempts");
         assertThat(world.call("GET", "queues/twice/jobs/behind").get("error"))
                 .contains("neither ended nor reported progress within its timeout of 2s");
+    }
+
+    @Test
+    void aJobThatWaitsInTheAppDoesNotTimeOutWhileTheJobBeforeItReportsProgress() throws IOException {
+        add("once", "long");
+        try (Socket first = accept()) {
+            add("twice", "behind");
+            try (Socket waiting = accept()) {
+                patiently()
+                        .during(Duration.ofSeconds(3))
+                        .until(() -> world.call("POST", "queues/once/jobs/long/progress")
+                                        .status()
+                                == 204);
+                assertThat(world.call("GET", "queues/twice/jobs/behind").get("state"))
+                        .isEqualTo("running");
+                respond(first, "200 ");
+                respond(waiting, "200 ");
+            }
+        }
+
+        assertThat(outcome("twice", "behind")).isEqualTo("completed after 1 attempts");
     }
 
     @Test

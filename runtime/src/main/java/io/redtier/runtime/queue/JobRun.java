@@ -354,8 +354,13 @@ final class JobRun<T> {
             resultJson = work.codec().encodeResult(result);
         }
 
-        private void extend(Integer percent) {
+        @Override
+        public void restartTimeout() {
             progressed = System.nanoTime();
+        }
+
+        private void extend(Integer percent) {
+            restartTimeout();
             if (timedOut || !lease.extend(percent)) {
                 throw new JobLostException(work.queue(), claimed.id());
             }

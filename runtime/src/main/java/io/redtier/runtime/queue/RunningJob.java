@@ -4,4 +4,7 @@ package io.redtier.runtime.queue;
 public interface RunningJob {
     /** Returns the context in which the job was added. */
     JobTrace trace();
+
+    /** Restarts the queue's {@code timeout}, without a call to Redis. */
+    void restartTimeout();
 }

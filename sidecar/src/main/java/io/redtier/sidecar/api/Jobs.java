@@ -188,6 +188,7 @@ final class Jobs {
                 .orElseThrow(() -> ApiException.jobLost(
                         "this job is not being delivered to this pod, so stop working on it; to keep a long job, report"
                                 + " progress more often than the queue's timeout"));
+        deliveries.noteProgress(job);
         call.then(
                 call.blocking(() -> {
                     if (percent < 0) {

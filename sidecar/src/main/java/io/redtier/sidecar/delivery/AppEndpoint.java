@@ -9,4 +9,5 @@ import java.util.concurrent.Executor;
  *
  * @param blocking runs what the event loop must not wait for: checks of the app's port
  */
-record AppEndpoint(AppClient client, AppState state, JobMemory memory, Tracing tracing, Executor blocking) {}
+record AppEndpoint(
+        AppClient client, AppState state, WaitingJobs waiting, JobMemory memory, Tracing tracing, Executor blocking) {}

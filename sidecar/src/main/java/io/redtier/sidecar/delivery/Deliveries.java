@@ -3,6 +3,7 @@ package io.redtier.sidecar.delivery;
 import io.redtier.runtime.Job;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.queue.JobMemory;
+import io.redtier.runtime.queue.RunningJob;
 import io.redtier.runtime.thread.DaemonThreads;
 import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.memory.MemoryBudget;
@@ -21,6 +22,7 @@ public final class Deliveries {
     private static final int PAYLOADS_SHARE = 12;
 
     private final AppState app;
+    private final WaitingJobs waiting = new WaitingJobs();
     private final Map<String, QueueWorker> workers = new HashMap<>();
 
     /** @param appHost the address on which the app listens */
@@ -30,6 +32,7 @@ public final class Deliveries {
         AppEndpoint endpoint = new AppEndpoint(
                 new AppClient(vertx, appHost, config),
                 app,
+                waiting,
                 new JobMemory(Runtime.getRuntime().maxMemory() / PAYLOADS_SHARE, new JobBudget(memory, hasProxy)),
                 redtier.internals().traced().tracing(),
                 Executors.newCachedThreadPool(task -> DaemonThreads.create(task, "redtier-delivery")));
@@ -44,6 +47,11 @@ public final class Deliveries {
     public Optional<Job<?>> running(String queue, String id) {
         return Optional.ofNullable(workers.get(queue))
                 .flatMap(worker -> worker.delivery().running(id));
+    }
+
+    /** Notes that the app has reported the progress of a running job. */
+    public void noteProgress(Job<?> job) {
+        waiting.noteProgress((RunningJob) job);
     }
 
     /** Takes no jobs until the app has restarted, or this time has passed. */

@@ -68,8 +68,10 @@ final class JobDelivery implements AsyncJobHandler<RawJson> {
         }
         Attempt attempt = new Attempt(job);
         running.put(job.id(), job);
+        endpoint.waiting().add((RunningJob) job);
         var unused = attempt.outcome.whenComplete((done, failure) -> {
             running.remove(job.id(), job);
+            endpoint.waiting().remove((RunningJob) job);
             if (failure != null) {
                 client.runOnEventLoop(attempt::abort);
             }
