@@ -18,6 +18,7 @@ spec:
       labels: {app: node-app, redtier.io/inject: "true"}
       annotations:
         redtier.io/job-queues: mails
+        redtier.io/job-port: "15903"
         devcluster.redtier.io/network: own
     spec:
       containers:
@@ -42,7 +43,7 @@ spec:
       labels: {app: python-worker, redtier.io/inject: "true"}
       annotations:
         redtier.io/job-queues: mails
-        redtier.io/job-port: "8081"
+        redtier.io/job-port: "15903"
         devcluster.redtier.io/network: own
     spec:
       containers:

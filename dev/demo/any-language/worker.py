@@ -1,49 +1,61 @@
-# A Python worker with only the standard library. It runs mail jobs, and pays orders and reads products when the scenario asks.
-import hmac
+"""A Python worker without a Redis client. It runs mail jobs, and pays orders and reads products when the scenario asks."""
 import json
 import os
+import threading
 import time
-import urllib.error
-import urllib.request
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.request import urlopen
 
+from redtier import Job, Redtier, RedtierError
+
+ADDRESS = os.environ["LISTEN_ADDRESS"]
 NODE = "http://node-app.shop.svc:8080"
-jobs = []
+Answer = tuple[int, dict[str, object]]
+jobs: list[str] = []
+# The scenario lets a read wait up to 60 s for another caller's load.
+redtier = Redtier(timeout=90)
+worker = redtier.worker(host=ADDRESS)
 
 
-def api(method, path, *body):
-    data = json.dumps(body[0]).encode() if body else None
-    url = f"{os.environ['REDTIER_API_URL']}/v1/{path}"
-    return urllib.request.urlopen(urllib.request.Request(url, data, {"Redtier-Api": "1"}, method=method))
+@worker.handles("mails")
+def send_mail(job: Job) -> dict[str, str]:
+    time.sleep(0.2)
+    jobs.append(job.id)
+    return {"sentTo": job.payload["to"]["email"]}
 
 
-def pay(order):
-    with api("POST", f"locks/payment/keys/{order}"):
-        charged = json.load(urllib.request.urlopen(f"{NODE}/ledger/{order}", b""))
+def pay(order: str) -> Answer:
+    with redtier.lock("payment", order):
+        charged = json.load(urlopen(f"{NODE}/ledger/{order}", b""))
     return 201 if charged else 409, {}
 
 
-def product(key):
-    read = json.load(api("GET", f"caches/products/keys/{key}"))
-    if "value" in read:
-        return 200, {**read["value"], "cached": True}
-    value = json.load(urllib.request.urlopen(f"{NODE}/origin/{key}"))
-    if "lease" in read:
-        api("PUT", f"caches/products/keys/{key}?lease={read['lease']}", value)
-    return 200, {**value, "cached": False}
+@redtier.cache("products").cached(key=lambda key, loaded: key)
+def cached_product(key: str, loaded: threading.Event) -> dict[str, object]:
+    loaded.set()
+    return dict(json.load(urlopen(f"{NODE}/origin/{key}")))
+
+
+def product(key: str) -> Answer:
+    loaded = threading.Event()
+    return 200, {**cached_product(key, loaded), "cached": not loaded.is_set()}
+
+
+def counts(_: str) -> Answer:
+    return 200, {"jobs": len(jobs)}
 
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
-    def do_GET(self):
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+    def do_GET(self) -> None:
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
         _, name, argument, *_ = f"{self.path}/".split("/")
         try:
-            status, answer = self.route(name, argument, body)
-        except urllib.error.HTTPError as error:
-            status, answer = error.code, json.load(error)
+            status, answer = {"payments": pay, "products": product, "counts": counts}[name](argument)
+        except RedtierError as error:
+            status, answer = error.status or 503, {"error": str(error)}
         text = json.dumps(answer).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
@@ -53,27 +65,10 @@ class Handler(BaseHTTPRequestHandler):
 
     do_POST = do_GET
 
-    def route(self, name, argument, body):
-        if name == "_redtier":
-            return self.send_mail(body)
-        if name == "payments":
-            return pay(argument)
-        if name == "products":
-            return product(argument)
-        return 200, {"jobs": len(jobs)}
-
-    def send_mail(self, body):
-        token = f"Bearer {os.environ['REDTIER_JOB_TOKEN']}"
-        if not hmac.compare_digest(self.headers.get("Authorization", "").encode(), token.encode()):
-            return 403, {}
-        job = json.loads(body)
-        time.sleep(0.2)
-        jobs.append(job["id"])
-        return 200, {"sentTo": job["payload"]["to"]["email"]}
-
-    def log_message(self, *_):
+    def log_message(self, *_: object) -> None:
         pass
 
 
 ThreadingHTTPServer.request_queue_size = 1024
-ThreadingHTTPServer((os.environ["LISTEN_ADDRESS"], 8081), Handler).serve_forever()
+threading.Thread(target=ThreadingHTTPServer((ADDRESS, 8081), Handler).serve_forever, daemon=True).start()
+worker.run()

@@ -18,6 +18,14 @@ copy_manifests() {
   chmod -R a+rX "$K8S"
 }
 
+# Puts the Node app, with its packages and the client, into $DEMO/app.
+copy_app() {
+  ensure_packages any-language "$EXAMPLE/package.json"
+  mkdir "$DEMO/app"
+  cp -RL "$EXAMPLE/app.mjs" "$TOOLS/any-language/node_modules" "$DEMO/app/"
+  cp -R "$ROOT/clients/node" "$DEMO/app/node_modules/redtier"
+}
+
 # limit: prints the limit that the sidecar announces to a new user
 limit() {
   request GET /api/v1/products/1

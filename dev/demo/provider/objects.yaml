@@ -49,7 +49,7 @@ spec:
       annotations:
         redtier.io/api: "true"
         redtier.io/job-queues: mails
-        redtier.io/job-port: "8081"
+        redtier.io/job-port: "15903"
         devcluster.redtier.io/network: own
     spec:
       terminationGracePeriodSeconds: 6

@@ -28,7 +28,7 @@ spec:
       labels: {app: worker, redtier.io/inject: "true"}
       annotations:
         redtier.io/job-queues: mails
-        redtier.io/job-port: "8081"
+        redtier.io/job-port: "15903"
         devcluster.redtier.io/network: own
     spec:
       terminationGracePeriodSeconds: 6

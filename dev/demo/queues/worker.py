@@ -1,30 +1,36 @@
-"""A worker that runs one job at a time. It rejects every job for good, and counts the runs of each ID."""
+"""A worker that rejects every job for good, and counts the runs of each ID."""
 import json
+import logging
 import os
+import threading
 from collections import Counter
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-runs: Counter[str] = Counter()
+from redtier import DoNotRetry, Job, Redtier
+
+ADDRESS = os.environ["LISTEN_ADDRESS"]
+runs: list[str] = []
+worker = Redtier().worker(host=ADDRESS)
 
 
-class Jobs(BaseHTTPRequestHandler):
-    def do_POST(self) -> None:
-        if self.headers.get("Authorization") != f"Bearer {os.environ['REDTIER_JOB_TOKEN']}":
-            return self.send_error(403)
-        runs[json.loads(self.rfile.read(int(self.headers["Content-Length"])))["id"]] += 1
-        self.send_response(422)
-        self.send_header("Redtier-Retry", "false")
-        self.end_headers()
-        self.wfile.write(b"no such mailbox")
+@worker.handles("mails")
+def reject(job: Job) -> None:
+    runs.append(job.id)
+    raise DoNotRetry("no such mailbox")
 
+
+class Report(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         """Answers with the number of jobs for each number of runs, such as {"1": 5000}."""
         self.send_response(200)
         self.end_headers()
-        self.wfile.write(json.dumps(Counter(runs.values())).encode())
+        self.wfile.write(json.dumps(Counter(Counter(runs).values())).encode())
 
     def log_message(self, *_: object) -> None:
         pass
 
 
-HTTPServer((os.environ["LISTEN_ADDRESS"], 8081), Jobs).serve_forever()
+# Each of the 10,000 failures would log a traceback.
+logging.getLogger("redtier").disabled = True
+threading.Thread(target=HTTPServer((ADDRESS, 8081), Report).serve_forever, daemon=True).start()
+worker.run()
