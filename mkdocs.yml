@@ -42,6 +42,7 @@ nav:
           - leaked-credentials.md
           - troubleshooting.md
   - Use from apps:
+      - Build a shop in Python or JavaScript: python-and-javascript.md
       - clients.md
       - policies.md
       - caches.md

@@ -30,7 +30,7 @@ def pay(order: str) -> Answer:
     return 201 if charged else 409, {}
 
 
-@redtier.cache("products").cached(key=lambda key, loaded: key)
+@redtier.cache("products").cached(key=lambda key, loaded: str(key))
 def cached_product(key: str, loaded: threading.Event) -> dict[str, object]:
     loaded.set()
     return dict(json.load(urlopen(f"{NODE}/origin/{key}")))

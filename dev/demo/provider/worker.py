@@ -17,7 +17,7 @@ def provider(path: str) -> str:
         return str(response.read().decode())
 
 
-@redtier.cache("rates").cached(key=lambda key: key)
+@redtier.cache("rates").cached(key=str)
 def rate(key: str) -> str:
     return provider(f"load/{POD}/{key}")
 
