@@ -11,7 +11,10 @@ check_scripts() {
 start_script_checks() {
   ensure_tools
   ensure_programs git:git python3:python3 shfmt:shfmt
-  ensure_node
+  # Here, because the checks run in the background, where sudo cannot ask for a password.
+  # shellcheck source=dev/release/clients.sh
+  . "$ROOT/dev/release/clients.sh"
+  ensure_client_tools
   SCRIPT_CHECKS_LOG=$(mktemp)
   # At the lowest priority, they use the time in which tests wait.
   (renice 19 -p "$BASHPID" >/dev/null && check_scripts) >"$SCRIPT_CHECKS_LOG" 2>&1 &

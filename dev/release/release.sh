@@ -3,6 +3,8 @@
 
 # shellcheck source=dev/release/source.sh
 . "$ROOT/dev/release/source.sh"
+# shellcheck source=dev/release/clients.sh
+. "$ROOT/dev/release/clients.sh"
 # shellcheck source=dev/release/jars.sh
 . "$ROOT/dev/release/jars.sh"
 # shellcheck source=dev/release/images.sh
@@ -12,7 +14,7 @@
 # shellcheck source=dev/release/publish.sh
 . "$ROOT/dev/release/publish.sh"
 
-BUILD_STAGES=(source charts libraries programs images files sboms)
+BUILD_STAGES=(source charts clients libraries programs images files sboms)
 RELEASE_STAGES=("${BUILD_STAGES[@]}" publish sign)
 COSIGN_VERSION=3
 SYFT_VERSION=1
@@ -124,6 +126,7 @@ check_release_needs() {
   local stage
   for stage in "${stages[@]}"; do
     case "$stage" in
+      clients) ensure_client_tools ;;
       libraries | programs) ensure_jdk ;;
       images | publish) ensure_programs podman:podman ;;
       files) ensure_programs jq:jq zip:zip ;;
