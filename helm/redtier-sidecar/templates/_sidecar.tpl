@@ -13,7 +13,7 @@
      Service's targetPort names; `quietToken`, see preStop; `image`; `env`, more variables; `resources`; `waitForPolicy`;
      `sourceAddress`, Pod or Loopback.
      For the local API, see docs/local-api.md: `api`; `jobQueues`, a list, which needs `jobToken` and `quietToken`;
-     `jobPort`; `jobPathPrefix`; the pod's `terminationGracePeriodSeconds`. With `api` or `jobQueues`, `port` may be left out. */}}
+     `jobPort`, by default `port` or 15903; `jobPathPrefix`; the pod's `terminationGracePeriodSeconds`. With `api` or `jobQueues`, `port` may be left out. */}}
 {{- define "redtier-sidecar.container" -}}
 {{- $api := or .api .jobQueues -}}
 {{- $proxy := or .port (not $api) -}}
@@ -41,7 +41,7 @@
     {{- if .jobQueues }}
     - {name: REDTIER_JOB_QUEUES, value: {{ join "," .jobQueues | quote }}}
     {{- if or .jobPort (not .port) }}
-    - {name: REDTIER_JOB_PORT, value: {{ required "redtier-sidecar.container: jobPort is missing; set it to the port on which the app receives jobs" .jobPort | toString | quote }}}
+    - {name: REDTIER_JOB_PORT, value: {{ .jobPort | default 15903 | toString | quote }}}
     {{- end }}
     {{- with .jobPathPrefix }}
     - {name: REDTIER_JOB_PATH_PREFIX, value: {{ . | quote }}}
@@ -90,9 +90,13 @@
 {httpGet: {path: "/health/quiet?longest=15s{{ with $grace }}&jobs={{ sub . 5 | max 0 | min 99999 }}s{{ end }}", port: 15901{{ with $token }}, httpHeaders: [{name: Authorization, value: {{ printf "Bearer %s" . | quote }}}]{{ end }}}}
 {{- end }}
 
-{{/* For the env of the app's container, if the sidecar serves the local API. Takes the `jobToken` that the sidecar has. */}}
+{{/* For the env of the app's container, if the sidecar serves the local API. Takes the `jobToken` that the sidecar has,
+     and the `jobPort` on which a client's worker listens, unless it is 15903. */}}
 {{- define "redtier-sidecar.env" -}}
 - {name: REDTIER_API_URL, value: "http://127.0.0.1:15902"}
+{{- with .jobPort }}
+- {name: REDTIER_JOB_PORT, value: {{ toString . | quote }}}
+{{- end }}
 {{- with .jobToken }}
 - {name: REDTIER_JOB_TOKEN, value: {{ . | quote }}}
 {{- end }}

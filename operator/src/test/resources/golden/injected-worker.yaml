@@ -20,6 +20,8 @@ spec:
   - env:
     - name: "REDTIER_API_URL"
       value: "http://127.0.0.1:15902"
+    - name: "REDTIER_JOB_PORT"
+      value: "8081"
     - name: "REDTIER_JOB_TOKEN"
       value: "da4bd4bf5f4375afc3001e7d5eb85e2a"
     lifecycle:

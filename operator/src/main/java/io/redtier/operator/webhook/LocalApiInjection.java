@@ -14,6 +14,7 @@ import java.util.List;
 /** Turns on the local API and the delivery of jobs in a pod that is being injected. */
 final class LocalApiInjection {
     private static final String JOB_TOKEN = "REDTIER_JOB_TOKEN";
+    private static final String JOB_PORT = "REDTIER_JOB_PORT";
 
     private LocalApiInjection() {}
 
@@ -31,7 +32,7 @@ final class LocalApiInjection {
         }
         set(sidecar, "REDTIER_JOB_QUEUES", String.join(",", asked.queues()));
         if (asked.jobPort() != null) {
-            set(sidecar, "REDTIER_JOB_PORT", asked.jobPort().toString());
+            set(sidecar, JOB_PORT, asked.jobPort().toString());
         }
         if (asked.pathPrefix() != null) {
             set(sidecar, "REDTIER_JOB_PATH_PREFIX", asked.pathPrefix());
@@ -39,7 +40,11 @@ final class LocalApiInjection {
         String token = jobToken(podSecret);
         set(sidecar, JOB_TOKEN, token);
         set(sidecar, "REDTIER_GRACE_PERIOD", SidecarContainer.gracePeriod(pod));
+        Integer jobPort = asked.jobPort() != null
+                ? asked.jobPort()
+                : PortRedirection.of(pod).port().getContainerPort();
         for (Container app : apps) {
+            set(app, JOB_PORT, jobPort.toString());
             set(app, JOB_TOKEN, token);
             SidecarContainer.letJobsFinish(app, pod.getSpec().getTerminationGracePeriodSeconds());
         }

@@ -109,12 +109,31 @@ class LocalApiInjectionTest {
         assertThat(environment(sidecar(injection.pod())))
                 .containsEntry("REDTIER_JOB_PATH_PREFIX", "/shop")
                 .doesNotContainKey("REDTIER_JOB_PORT");
+        assertThat(environment(app(injection.pod()))).containsEntry("REDTIER_JOB_PORT", "8080");
         assertThat(InjectedPod.of(injection.pod()).orElseThrow().mistakes()).isEmpty();
+    }
+
+    @Test
+    void aWorkerNeedsOnlyItsQueues() {
+        Injection injection = inject("redtier.io/job-queues: mails", WORKER);
+
+        assertThat(injection.warnings()).isEmpty();
+        assertThat(environment(sidecar(injection.pod()))).containsEntry("REDTIER_JOB_PORT", "15903");
+        assertThat(environment(app(injection.pod()))).containsEntry("REDTIER_JOB_PORT", "15903");
+        assertThat(InjectedPod.of(injection.pod()).orElseThrow().mistakes()).isEmpty();
+    }
+
+    @Test
+    void anInterceptedPortWithHttp2ReceivesNoJobs() {
+        assertThat(inject("redtier.io/job-queues: mails, redtier.io/app-protocol: H2c", WEB)
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("job-port is missing");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            redtier.io/job-queues: mails                                                       | job-port is missing
             redtier.io/job-queues: mails, redtier.io/job-port: '15902'                         | job-port is "15902"
             redtier.io/job-queues: mails, redtier.io/job-port: http                            | job-port is "http"
             redtier.io/job-queues: 'Mails x', redtier.io/job-port: '1'                         | use names of queues

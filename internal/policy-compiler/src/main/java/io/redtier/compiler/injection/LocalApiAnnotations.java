@@ -26,6 +26,9 @@ public record LocalApiAnnotations(
     private static final String JOB_PORT = "redtier.io/job-port";
     private static final String PATH_PREFIX = "redtier.io/job-path-prefix";
 
+    /** For a pod without an intercepted port. The clients and the library chart have the same default. */
+    private static final int DEFAULT_JOB_PORT = 15903;
+
     private static final Pattern QUEUE = Pattern.compile("[a-z0-9-]{1,63}");
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*){1,16}");
     private static final Set<Integer> SIDECAR_PORTS =
@@ -42,7 +45,7 @@ public record LocalApiAnnotations(
         List<String> mistakes = new ArrayList<>();
         List<String> queues = queues(annotations);
         boolean proxied = PortRedirection.of(pod).port() != null;
-        Integer port = port(annotations.get(JOB_PORT));
+        Integer port = port(annotations.getOrDefault(JOB_PORT, proxied ? "" : Integer.toString(DEFAULT_JOB_PORT)));
         if (!queues.isEmpty()) {
             jobMistakes(annotations, proxied).forEach(mistake -> mistakes.add(mistake + "; no jobs are delivered"));
         }
@@ -70,7 +73,7 @@ public record LocalApiAnnotations(
                     + "\"; use names of queues, separated by commas");
         }
         String port = annotations.get(JOB_PORT);
-        if (port == null && (!proxied || "H2c".equals(annotations.get(SidecarAnnotations.APP_PROTOCOL)))) {
+        if (port == null && proxied && "H2c".equals(annotations.get(SidecarAnnotations.APP_PROTOCOL))) {
             mistakes.add("annotation " + JOB_PORT
                     + " is missing; set it to the port on which the app receives jobs by HTTP/1.1");
         } else if (port != null && port(port) == null) {
