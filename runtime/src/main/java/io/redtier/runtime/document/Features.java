@@ -28,7 +28,6 @@ public final class Features {
             "maxDeadLetters",
             "paused",
             "queueRate",
-            "queueTimeout",
             "loadLimit",
             "staleIfError",
             "purgeOnOverflow",
