@@ -35,6 +35,9 @@ export async function hold(transport, {name, key, wait}, work) {
       get lost() { return lease.isLost(); },
       check() { if (lease.isLost()) throw lease.signal.reason; },
     });
+  } catch (error) {
+    // Node's functions wrap the signal's reason in an AbortError.
+    throw lease.signal.aborted && error instanceof Error && error.cause === lease.signal.reason ? error.cause : error;
   } finally {
     await lease.release();
   }

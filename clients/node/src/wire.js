@@ -6,7 +6,7 @@
 
 /** @param {unknown} value */
 export function encode(value, field = 'value') {
-  const json = JSON.stringify(value, rejectCollections);
+  const json = JSON.stringify(value, rejectLosses);
   if (json === undefined) throw new TypeError(`${field} has the type ${typeof value}; use a JSON value`);
   return json;
 }
@@ -15,9 +15,14 @@ export function encode(value, field = 'value') {
  * @param {string} _name
  * @param {unknown} value
  */
-function rejectCollections(_name, value) {
-  if (value instanceof Map || value instanceof Set || value instanceof Promise) {
-    throw new TypeError(`a ${value.constructor.name} would lose its content as JSON; use an object or an array`);
+function rejectLosses(_name, value) {
+  // Built-in classes such as Map and Response have another tag, and no enumerable content.
+  const lost = typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.prototype.toString.call(value) !== '[object Object]'
+    : typeof value === 'number' && !Number.isFinite(value);
+  if (lost) {
+    const what = typeof value === 'number' ? value : `the content of ${Object.prototype.toString.call(value)}`;
+    throw new TypeError(`${what} would be lost in JSON; use objects, arrays, strings and finite numbers`);
   }
   return value;
 }

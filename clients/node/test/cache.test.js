@@ -28,7 +28,7 @@ test('bad input', async () => {
   await assert.rejects(cache.get(''), /key is empty/);
   await assert.rejects(cache.get(undefined), /type undefined/);
   await assert.rejects(cache.put('k', 1, {tags: 'tea'}), /one string/);
-  await assert.rejects(cache.put('k', {ids: new Set([1])}), /Set would lose/);
+  await assert.rejects(cache.put('k', {ids: new Set([1])}), /Set\] would be lost/);
   await assert.rejects(cache.put('k', 1, {ttl: 'soon'}), BadRequest);
   await assert.rejects(cache.get('k'.repeat(100_000)), BadRequest);
   await assert.rejects(cache.put('k', 'x'.repeat(20 << 20)), TooLarge);

@@ -26,6 +26,14 @@ test('keys never collide', async () => {
   assert.throws(() => cache.cached(() => 1), /name or key/);
 });
 
+test('a result that JSON would empty or change is rejected', async () => {
+  const cached = result => redtier.cache('products').cached(() => result, {key: () => 'lossy'})();
+  for (const result of [new Response('{}'), new Headers(), new Map(), new Error('a'), /a/, [1].values(), {price: NaN}, [Infinity]]) {
+    await assert.rejects(cached(result), /would be lost in JSON/);
+  }
+  assert.deepEqual(await cached(new class { at = new Date(0); }()), {at: '1970-01-01T00:00:00.000Z'});
+});
+
 test('a failed load releases its lease', async () => {
   const results = [() => Promise.reject(new Error('origin')), () => 1n, () => 'loaded'];
   const load = new Redtier({timeout: 10_000}).cache('products').cached(() => results.shift()(), {key: () => 'failing'});

@@ -30,6 +30,11 @@ suite('locks', {concurrency: true}, () => {
     return once(held.signal, 'abort');
   }), LockLost));
 
+  test('work that the signal aborts rejects with LockLost', () => assert.rejects(redtier.lock('brief', 'aborted', held => {
+    deleteInRedis('*aborted*');
+    return sleep(60_000, undefined, {signal: held.signal});
+  }), LockLost));
+
   test('the lock expires while the sidecar is silent', async t => {
     const relay = await startRelay(t);
     await assert.rejects(new Redtier({url: relay.url}).lock('brief', 'silent', async held => {

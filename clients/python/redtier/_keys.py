@@ -19,7 +19,7 @@ def key_function(function: Callable[..., Any], name: str | None) -> Callable[...
     prefix, signature = name or _name_of(function), inspect.signature(function)
 
     def key(*args: Any, **kwargs: Any) -> str:
-        call = signature.bind(*args, **kwargs)
+        call = signature.bind(*args, **dict(sorted(kwargs.items())))
         call.apply_defaults()
         arguments = _describe(list(call.arguments.values()))
         if len(arguments) > _LONGEST_READABLE:

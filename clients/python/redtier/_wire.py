@@ -4,7 +4,7 @@ import json
 import math
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
-from typing import TypeVar
+from typing import NoReturn, TypeVar
 from urllib.parse import quote, urlencode
 from uuid import UUID
 
@@ -12,7 +12,13 @@ T = TypeVar("T")
 Key = str | int | UUID
 Duration = float | timedelta | str
 
-_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+
+def _reject(value: object) -> NoReturn:
+    kind = type(value).__name__
+    raise TypeError(f"Redtier stores JSON, which has no {kind}; convert it to a str, a number, a list or a dict")
+
+
+_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"), default=_reject)
 
 
 def encode(value: object) -> bytes:

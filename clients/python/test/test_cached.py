@@ -41,6 +41,17 @@ class CachedTest(unittest.TestCase):
         self.assertEqual({(first(value), second(value)) for value in values}, {("first", "second")})
         self.assertEqual({first.key(1), first.key(1, 2), first.key(b=2, a=1)}, {"test_cached.first:[1,2]"})
 
+    def test_the_order_of_keyword_arguments_does_not_count(self):
+        loads = itertools.count()
+        search = cache.cached(lambda **filters: next(loads), name="search")
+        self.assertEqual(search(color="red", size=1), 0)
+        search.invalidate(size=1, color="red")
+        self.assertEqual(search(color="red", size=1), 1)
+
+    def test_a_result_that_is_not_json_gets_a_remedy(self):
+        with self.assertRaisesRegex(TypeError, "has no Decimal; convert it"):
+            cache.cached(lambda: {"price": Decimal(1)}, name="price")()
+
     def test_what_has_no_safe_key_is_rejected(self):
         async def deferred():
             pass
