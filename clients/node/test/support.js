@@ -31,6 +31,7 @@ export async function startRelay(test, port = 0) {
   const server = createServer(client => {
     const sidecar = connect(sidecarPort, '127.0.0.1');
     relay.connections++;
+    test.after(() => void client.destroy());
     client.on('data', data => relay.silent || sidecar.write(data));
     sidecar.on('data', data => {
       if (relay.loseNext) client.destroy();
