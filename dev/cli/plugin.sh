@@ -41,6 +41,6 @@ install_plugin() {
     chmod 755 "$bin/$script"
   done
   # Loading classes is most of a start: one run, for which a file plays the API server, writes them down for those that follow.
-  KUBECTL=$ROOT/plugin/src/main/shell/rehearsal "$java" -XX:ArchiveClassesAtExit="$home/kubectl-redtier.jsa" -Xlog:disable -XX:+UseSerialGC \
-    -cp "$home/kubectl-redtier.jar" io.redtier.kubectl.Main status
+  KUBECTL=$ROOT/plugin/src/main/shell/rehearsal "$java" -XX:AOTCacheOutput="$home/kubectl-redtier.aot" -Xlog:disable \
+    -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp "$home/kubectl-redtier.jar" io.redtier.kubectl.Rehearsal "$ROOT/crds/examples/shop.yaml"
 }

@@ -49,7 +49,7 @@ pack_plugin() {
   # The launcher finds its jars next to itself, also through a symbolic link. A class archive would fit only the JVM that wrote it.
   # shellcheck disable=SC2016
   sed -e '2,/^home=/ { /^#/d; }' -e 's|^home=.*|home=$(dirname "$(readlink -f "$0")")|' -e 's|^java=.*|java=${JAVA_HOME:+$JAVA_HOME/bin/java}|' \
-    -e 's| "-XX:SharedArchiveFile=[^"]*"||' "$SOURCE/plugin/src/main/shell/kubectl-redtier" >"$home/kubectl-redtier"
+    -e 's| "-XX:AOTCache=[^"]*"||' "$SOURCE/plugin/src/main/shell/kubectl-redtier" >"$home/kubectl-redtier"
   chmod 755 "$home"/kubectl{,_complete}-redtier
   pack kubectl-redtier kubectl-redtier
 }

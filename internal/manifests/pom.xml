@@ -64,16 +64,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <directory>../../crds</directory>
-        <includes>
-          <include>*.yml</include>
-        </includes>
-        <targetPath>io/redtier/manifests/check</targetPath>
-      </resource>
-    </resources>
-  </build>
 </project>

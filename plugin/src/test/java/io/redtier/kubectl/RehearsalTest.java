@@ -6,17 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./redtier plugin} runs {@code status} against a script, and fails unless that run succeeds. */
+/** {@code ./redtier plugin} runs {@code status} against a script and {@code check}, and fails unless both succeed. */
 class RehearsalTest {
 
     @Test
-    void statusSucceedsAgainstTheScript() throws Exception {
+    void bothCommandsSucceed() throws Exception {
         ProcessBuilder status = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "status")
+                        Rehearsal.class.getName(),
+                        "../crds/examples/shop.yaml")
                 .redirectErrorStream(true);
         status.environment()
                 .put(
@@ -27,6 +27,8 @@ class RehearsalTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("shop-0", "CachePolicy shop/catalog").doesNotContain("outdated");
+        assertThat(output)
+                .contains("shop-0", "CachePolicy shop/catalog", "3 resources checked")
+                .doesNotContain("outdated");
     }
 }

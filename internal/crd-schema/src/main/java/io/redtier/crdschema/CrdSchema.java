@@ -14,8 +14,8 @@ import java.util.Optional;
  * One version of a CustomResourceDefinition as an API server applies it: prunes unknown fields, fills in defaults,
  * validates the structural schema and the rules in {@code x-kubernetes-validations}, and words the errors alike.
  *
- * <p>Immutable and thread-safe. Rules are compiled once, here, which takes some milliseconds per rule: keep an instance
- * for as long as its CustomResourceDefinition does not change. Arguments are never modified.
+ * <p>Immutable and thread-safe. Arguments are never modified. A rule is compiled when it first applies, and causes a
+ * {@link RuleSyntaxException} then if it is invalid.
  */
 public final class CrdSchema {
 
@@ -45,9 +45,9 @@ public final class CrdSchema {
     }
 
     /**
-     * Compiles one version of a definition.
+     * Prepares one version of a definition.
      *
-     * @throws IllegalArgumentException if there is no such version, or one of its rules does not compile
+     * @throws IllegalArgumentException if there is no such version
      */
     public static CrdSchema of(CustomResourceDefinition crd, String version) {
         CustomResourceDefinitionVersion found = crd.getSpec().getVersions().stream()

@@ -15,7 +15,7 @@ final class FormatFunction {
     private FormatFunction() {}
 
     static CelFunctionBinding binding() {
-        return CelFunctionBinding.from("string_format", String.class, List.class, FormatFunction::format);
+        return CelFunctionBinding.from("format", String.class, List.class, FormatFunction::format);
     }
 
     private static String format(String template, List<?> arguments) {

@@ -9,7 +9,9 @@ import dev.cel.runtime.CelFunctionBinding;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The functions on Kubernetes quantities that rules may use: {@code quantity('1Gi').isGreaterThan(...)} and the like. */
 final class QuantityFunctions {
@@ -62,7 +64,21 @@ final class QuantityFunctions {
                         CelOverloadDecl.newMemberOverload("quantity_sub_int", TYPE, TYPE, SimpleType.INT)));
     }
 
+    /** Binds the overloads by their function's name, which is all that a rule without a type check has. */
     static List<CelFunctionBinding> bindings() {
+        Map<String, CelFunctionBinding> byId =
+                overloads().stream().collect(Collectors.toMap(CelFunctionBinding::getOverloadId, binding -> binding));
+        return declarations().stream()
+                .flatMap(function -> CelFunctionBinding.fromOverloads(
+                        function.name(),
+                        function.overloads().stream()
+                                .map(overload -> byId.get(overload.overloadId()))
+                                .toList())
+                        .stream())
+                .toList();
+    }
+
+    private static List<CelFunctionBinding> overloads() {
         return List.of(
                 CelFunctionBinding.from("is_quantity_string", String.class, QuantityFunctions::isQuantity),
                 CelFunctionBinding.from("string_to_quantity", String.class, Amount::of),

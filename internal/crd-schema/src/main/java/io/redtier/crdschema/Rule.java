@@ -1,50 +1,46 @@
 package io.redtier.crdschema;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelValidationException;
-import dev.cel.common.ast.CelExpr;
-import dev.cel.common.navigation.CelNavigableAst;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One compiled entry of {@code x-kubernetes-validations}. */
+/** One entry of {@code x-kubernetes-validations}. Most rules never apply to an object, so each is compiled on first use. */
 final class Rule {
 
     private static final Pattern MISSING_KEY = Pattern.compile("key '(.*)' is not present in map");
+    private static final Pattern OLD_SELF = Pattern.compile("\\boldSelf\\b");
+    /** Many fields share an expression, such as that of a duration. */
+    private static final Map<String, CelRuntime.Program> PROGRAMS = new ConcurrentHashMap<>();
 
     private final ValidationRule rule;
-    private final CelRuntime.Program program;
-    private final CelRuntime.Program messageProgram;
+    private final String place;
     private final boolean usesOldSelf;
 
-    private Rule(ValidationRule rule, CelAbstractSyntaxTree ast) throws CelValidationException, CelEvaluationException {
+    /** @param place the rule's path in the schema */
+    Rule(ValidationRule rule, String place) {
         this.rule = rule;
-        this.program = RuleEnvironment.UNTYPED.createProgram(ast);
-        this.usesOldSelf = CelNavigableAst.fromAst(ast)
-                .getRoot()
-                .allNodes()
-                .anyMatch(node -> node.getKind() == CelExpr.ExprKind.Kind.IDENT
-                        && node.expr().ident().name().equals("oldSelf"));
-        String messageExpression = rule.getMessageExpression();
-        this.messageProgram = messageExpression == null || messageExpression.isEmpty()
-                ? null
-                : RuleEnvironment.UNTYPED.createProgram(
-                        RuleEnvironment.UNTYPED.compile(messageExpression).getAst());
+        this.place = place;
+        this.usesOldSelf = OLD_SELF.matcher(rule.getRule()).find();
     }
 
-    /** @throws RuleSyntaxException if the rule or its message expression does not compile; names {@code path} */
-    static Rule compile(ValidationRule rule, String path) {
+    private CelRuntime.Program program(String expression) {
+        return PROGRAMS.computeIfAbsent(expression, this::compile);
+    }
+
+    private CelRuntime.Program compile(String expression) {
         try {
-            return new Rule(
-                    rule, RuleEnvironment.UNTYPED.compile(rule.getRule()).getAst());
+            // Values have no static types, so a type check would only cost time.
+            return RuleEnvironment.UNTYPED.createProgram(
+                    RuleEnvironment.UNTYPED.parse(expression).getAst());
         } catch (CelValidationException | CelEvaluationException e) {
-            throw new RuleSyntaxException(path, rule.getRule(), e.getMessage());
+            throw new RuleSyntaxException(place, expression, e.getMessage());
         }
     }
 
@@ -67,11 +63,12 @@ final class Rule {
      * @param self the value as rules see it
      * @param oldSelf what it was before, or null if it is new
      * @return what is wrong, if anything
+     * @throws RuleSyntaxException if the rule or its message expression does not compile
      */
     Optional<Cause> violation(String path, Correlation at, Object self, Object oldSelf) {
         Map<String, Object> variables = variables(self, oldSelf);
         try {
-            if (Boolean.TRUE.equals(program.eval(variables))) {
+            if (Boolean.TRUE.equals(program(rule.getRule()).eval(variables))) {
                 return Optional.empty();
             }
         } catch (CelEvaluationException e) {
@@ -115,9 +112,11 @@ final class Rule {
     }
 
     private String message(Map<String, Object> values) {
-        if (messageProgram != null) {
+        String expression = rule.getMessageExpression();
+        if (expression != null && !expression.isEmpty()) {
             try {
-                String message = String.valueOf(messageProgram.eval(values)).strip();
+                String message =
+                        String.valueOf(program(expression).eval(values)).strip();
                 if (!message.isEmpty() && !message.contains("\n")) {
                     return message;
                 }

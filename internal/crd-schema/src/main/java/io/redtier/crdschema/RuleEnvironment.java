@@ -6,7 +6,6 @@ import dev.cel.common.CelOptions;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.OptionalType;
-import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.extensions.CelExtensions;
@@ -30,13 +29,11 @@ public final class RuleEnvironment {
 
     /** To evaluate rules. {@code self} has no static type, since values are maps and lists without one. */
     static final Cel UNTYPED = CelFactory.plannerCelBuilder()
-            .setOptions(OPTIONS)
+            // The default parser takes much longer in a JVM that has just started.
+            .setOptions(OPTIONS.toBuilder().enablePrattParser(true).build())
             .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-            .addVar("self", SimpleType.DYN)
-            .addVar("oldSelf", SimpleType.DYN)
             .addCompilerLibraries(STRINGS, CelExtensions.sets(), CelExtensions.optional())
             .addRuntimeLibraries(STRINGS_WITHOUT_FORMAT, CelExtensions.sets(), CelExtensions.optional())
-            .addFunctionDeclarations(QuantityFunctions.declarations())
             .addFunctionBindings(QuantityFunctions.bindings())
             .addFunctionBindings(FormatFunction.binding())
             .build();

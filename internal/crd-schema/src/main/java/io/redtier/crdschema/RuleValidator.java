@@ -32,7 +32,6 @@ final class RuleValidator {
         this.items = compile(Schemas.items(schema), path + ".items", false);
     }
 
-    /** @throws IllegalArgumentException if a rule does not compile */
     static RuleValidator compile(JSONSchemaProps schema) {
         return compile(schema, "", true);
     }
@@ -53,8 +52,8 @@ final class RuleValidator {
         List<Rule> rules = new ArrayList<>();
         if (schema.getXKubernetesValidations() != null) {
             schema.getXKubernetesValidations()
-                    .forEach(rule -> rules.add(
-                            Rule.compile(rule, path + ".x-kubernetes-validations[" + rules.size() + "].rule")));
+                    .forEach(rule ->
+                            rules.add(new Rule(rule, path + ".x-kubernetes-validations[" + rules.size() + "].rule")));
         }
         return List.copyOf(rules);
     }

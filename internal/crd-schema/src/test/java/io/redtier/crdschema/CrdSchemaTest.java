@@ -126,7 +126,7 @@ public class CrdSchemaTest {
     }
 
     @Test
-    void refusesADefinitionWhoseRuleDoesNotCompile() {
+    void compilesARuleOnlyWhenItApplies() {
         CustomResourceDefinition broken = definition();
         broken.getSpec()
                 .getVersions()
@@ -138,7 +138,9 @@ public class CrdSchemaTest {
                 .getXKubernetesValidations()
                 .add(new ValidationRuleBuilder().withRule("self.even >").build());
 
-        assertThatThrownBy(() -> CrdSchema.of(broken, "v1"))
+        CrdSchema schema = CrdSchema.of(broken, "v1");
+
+        assertThatThrownBy(() -> schema.admit(widget(yaml("{}")), null))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(
                         "the rule \"self.even >\" at .properties[spec].x-kubernetes-validations[0].rule does not compile");

@@ -15,8 +15,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** All commands together. */
 @Command(
         name = "kubectl redtier",
-        description = "Inspects and manages RedisClusters, CachePolicies and RateLimitPolicies.",
-        subcommands = {
+        description = "Inspects and manages RedisClusters, CachePolicies and RateLimitPolicies.")
+public final class RedtierCommand {
+
+    private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             ExplainCommand.class,
             CheckCommand.class,
@@ -34,10 +36,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             QuotaCommand.class,
             QueueCommand.class,
             GatewayCommand.class,
-            ReportCommand.class,
-            CompletionCommand.class,
-        })
-public final class RedtierCommand {
+            ReportCommand.class);
 
     private final Terminal terminal;
 
@@ -49,13 +48,21 @@ public final class RedtierCommand {
     public static int run(Terminal terminal, String... arguments) {
         // picocli would replace a Redis argument such as @admin with the content of that file.
         boolean isCli = arguments.length > 0 && arguments[0].equals(CliCommand.NAME);
-        return commandLine(terminal)
+        return commandLine(terminal, arguments.length == 0 ? "" : arguments[0])
                 .setExpandAtFiles(!isCli)
                 .execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
-    static CommandLine commandLine(Terminal terminal) {
+    /** Reading the options of all commands takes long, so a known command is prepared alone. */
+    private static CommandLine commandLine(Terminal terminal, String name) {
         CommandLine commands = new CommandLine(new RedtierCommand(terminal));
+        COMMANDS.stream()
+                .filter(type -> type.getAnnotation(Command.class).name().equals(name))
+                .findFirst()
+                .map(List::<Class<?>>of)
+                .orElse(COMMANDS)
+                .forEach(commands::addSubcommand);
+        commands.addSubcommand(CompletionCommand.class);
         addHelp(commands);
         return commands.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))

@@ -29,7 +29,7 @@ enum ResourceKind {
     static final String GROUP = "redtier.io";
     static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-    /** Compiling the rules of a kind takes about a second, so it happens on first use. */
+    /** Each is read on first use. */
     private static final Map<ResourceKind, CrdSchema> SCHEMAS = new ConcurrentHashMap<>();
 
     private final Class<? extends HasMetadata> type;
@@ -52,8 +52,7 @@ enum ResourceKind {
     }
 
     private CrdSchema load() {
-        try (InputStream crd =
-                ResourceKind.class.getResourceAsStream(HasMetadata.getFullResourceName(type) + "-v1.yml")) {
+        try (InputStream crd = ResourceKind.class.getResourceAsStream(name() + ".json")) {
             return CrdSchema.of(JSON.unmarshal(crd, CustomResourceDefinition.class), ApiVersions.STORAGE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
