@@ -201,7 +201,9 @@ final class AppCodec extends CombinedChannelDuplexHandler<HttpResponseDecoder, H
             int unread = in.readableBytes();
             boolean readsHead = response == null;
             super.decode(context, in, out);
-            if (readsHead) {
+            if (!readsHead) {
+                SmallChunks.join(in, out, () -> super.decode(context, in, out));
+            } else {
                 headBytes += unread - in.readableBytes();
                 if (out.isEmpty()) {
                     gate.received(headBytes + in.readableBytes());
