@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.resps.Slowlog;
 
 @Timeout(300)
 class LocalApiCachesIT {
@@ -93,6 +94,27 @@ class LocalApiCachesIT {
                 .isEqualTo("{\"status\":\"hit\",\"value\":" + TEA_JSON + "}");
         cache.invalidate("api");
         patiently().until(() -> peek(path), "miss"::equals);
+    }
+
+    @Test
+    void theEventLoopReadsSmallValuesAndCachedAbsences() {
+        Cache<Product> cache = world.java.cache("products", Product.class);
+        cache.put("small", TEA);
+        cache.get("absent", key -> null);
+
+        try (Jedis redis = world.redis.connect()) {
+            redis.configSet("slowlog-log-slower-than", "0");
+            for (String key : List.of("small", "absent")) {
+                patiently().untilAsserted(() -> {
+                    redis.slowlogReset();
+                    assertThat(peek("caches/products/keys/" + key)).isEqualTo("hit");
+                    assertThat(redis.slowlogGet(100))
+                            .filteredOn(call -> call.getArgs().toString().contains("{" + key + "}"))
+                            .extracting(Slowlog::getClientName)
+                            .containsExactly("redtier-event-loop");
+                });
+            }
+        }
     }
 
     @Test

@@ -7,11 +7,13 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.AttributeKey;
 import io.redtier.runtime.Redtier;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.config.ApiConfig;
 import io.redtier.sidecar.delivery.Deliveries;
 import io.redtier.sidecar.http.Listeners;
 import io.redtier.sidecar.internals.Channels;
 import io.redtier.sidecar.internals.QueuedMessages;
+import io.redtier.sidecar.internals.RedisSockets;
 import io.redtier.sidecar.memory.MemoryBudget;
 import io.redtier.sidecar.memory.MemoryBudget.Priority;
 import io.vertx.core.AbstractVerticle;
@@ -55,6 +57,7 @@ public final class ApiVerticle extends AbstractVerticle {
     private final Capacity streams;
     private final List<Route> routes = new ArrayList<>();
     private Call.Workers workers;
+    private LoopCalls redis;
     private HttpServer server;
     private volatile LockLeases lockLeases;
     private int connections;
@@ -82,6 +85,7 @@ public final class ApiVerticle extends AbstractVerticle {
         workers = new Call.Workers(
                 vertx.createSharedWorkerExecutor("redtier-api-reads", READ_WORKERS),
                 vertx.createSharedWorkerExecutor("redtier-api", WRITE_WORKERS));
+        redis = new LoopCalls(new RedisSockets(context, workers.reads()));
         addRoutes();
         server = vertx.createHttpServer(new HttpServerOptions()
                         .setHttp2ClearTextEnabled(false)
@@ -97,12 +101,17 @@ public final class ApiVerticle extends AbstractVerticle {
         Listeners.listen(server, config.port(), config.host()).<Void>mapEmpty().onComplete(started);
     }
 
+    @Override
+    public void stop() {
+        redis.close();
+    }
+
     private void addRoutes() {
         Handles handles = new Handles(redtier);
         Leases leases = new Leases(vertx, limits.leases(), memory);
         RequestBodies bodies = new RequestBodies(limits, memory, shed);
         ByteBudget responses = new ByteBudget(limits.bodyBytes(), memory);
-        CacheReads reads = new CacheReads(vertx, workers.reads(), handles, leases, limits, responses, shed);
+        CacheReads reads = new CacheReads(vertx, workers.reads(), redis, handles, leases, limits, responses, shed);
         routes.addAll(reads.routes());
         CacheWrites writes = new CacheWrites(handles, leases, bodies, reads);
         routes.addAll(writes.routes());

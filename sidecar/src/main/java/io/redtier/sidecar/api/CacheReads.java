@@ -16,6 +16,7 @@ import io.redtier.runtime.proxy.CacheSteps.Claim;
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.proxy.ProxyCache;
+import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.http.RequestBatcher;
 import io.redtier.sidecar.memory.KnownSizes;
 import io.vertx.core.Future;
@@ -30,12 +31,13 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Answers a read with the value, or with the lease to load it. Small values are read in batches, and large ones within the
- * memory budget. For one event loop.
+ * Answers a read with the value, or with the lease to load it. Small values are read by the event loop or in batches, and large ones
+ * within the memory budget. For one event loop.
  */
 final class CacheReads {
     private static final Read<RawJson> UNANSWERED = new Read<>(null, false);
 
+    private final LoopCalls redis;
     private final Handles handles;
     private final Leases leases;
     private final ValueSizes valueSizes;
@@ -45,7 +47,7 @@ final class CacheReads {
     private final RefreshLeases refreshLeases;
     private final RequestBatcher<Reading, Read<RawJson>> batcher;
     private final RequestBatcher<SizedReading, Read<RawJson>> sizedBatcher;
-    private final KnownSizes sizes = new KnownSizes(LARGE);
+    private final KnownSizes sizes = new KnownSizes(LARGE, KnownSizes.MAX_BATCHED_BYTES);
 
     /** A read that has reserved memory for the known size of its value. */
     private record SizedReading(Reading reading, int limit, ByteBudget.Reservation memory) {}
@@ -66,11 +68,13 @@ final class CacheReads {
     CacheReads(
             Vertx vertx,
             WorkerExecutor workers,
+            LoopCalls redis,
             Handles handles,
             Leases leases,
             ApiLimits limits,
             ByteBudget budget,
             Counter shed) {
+        this.redis = redis;
         this.handles = handles;
         this.leases = leases;
         this.valueSizes = new ValueSizes(limits.bodyBytes(), budget.largestValue());
@@ -101,6 +105,7 @@ final class CacheReads {
                 call.target().flag("lease", true),
                 call.target().flag("refresh", false));
         reading.steps().requested(reading.key());
+        redis.noteArrival();
         batcher.noteArrival();
         Found<RawJson> near = reading.steps().findNear(reading.key());
         if (near == null) {
@@ -113,12 +118,25 @@ final class CacheReads {
     private void fetch(Reading reading) {
         int limit = sizes.readLimit(reading.sizeKey());
         if (limit == 0) {
-            batcher.send(reading);
+            fetchSmall(reading);
             return;
         }
         ByteBudget.Reservation memory = budget.reserve(reading.call(), limit);
         sizedBatcher.noteArrival();
         reading.call().then(memory.granted(), granted -> sizedBatcher.send(new SizedReading(reading, limit, memory)));
+    }
+
+    private void fetchSmall(Reading reading) {
+        boolean accepted = reading.steps().findOnLoop(redis, reading.key(), LARGE, false, read -> {
+            if (read == null) {
+                batcher.send(reading);
+            } else {
+                reading.call().guarded(() -> onRead(reading, read));
+            }
+        });
+        if (!accepted) {
+            batcher.send(reading);
+        }
     }
 
     private static List<Read<RawJson>> findSized(List<SizedReading> batch) {

@@ -5,6 +5,7 @@ import io.redtier.httprules.cache.Credentials;
 import io.redtier.httprules.cache.RequestCacheControl;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param path    as the app sees it
  * @param baseKey without the values of headers, see {@link ResponseKeys#base}
  * @param target  by which the key without the query is computed
+ * @param mayOmitBody whether it is a HEAD or has a condition
  */
 public record CacheRequest(
         CacheRule cacheRule,
@@ -25,7 +27,8 @@ public record CacheRequest(
         Target target,
         MultiMap headers,
         RequestCacheControl requestCacheControl,
-        Credentials credentials) {
+        Credentials credentials,
+        boolean mayOmitBody) {
     /** The refusal of a redirect under a key that lacks parameters. It says nothing about the stored response. */
     static final String REDIRECT = "redirect";
 
@@ -43,7 +46,8 @@ public record CacheRequest(
                 target,
                 headers,
                 directives(cacheRule, headers),
-                cacheRule.credentialHeaders().find(headers));
+                cacheRule.credentialHeaders().find(headers),
+                request.method().equals(HttpMethod.HEAD) || Validators.isConditional(headers));
     }
 
     private static String baseKey(CacheRule cacheRule, Target target, MultiMap headers) {
@@ -83,9 +87,18 @@ public record CacheRequest(
         return true;
     }
 
+    /** Returns whether a {@link StoredHead} may answer it. A near cache needs whole responses, and so does decompression. */
+    boolean readsHeadFirst() {
+        return mayOmitBody
+                && !requestCacheControl.reload()
+                && !cacheRule.policy().hasNearCache()
+                && cacheRule.policy().storage().compressAbove() == null;
+    }
+
     /** Returns the same request without its {@code Cache-Control} and {@code Pragma} directives. */
     CacheRequest withoutDirectives() {
-        return new CacheRequest(cacheRule, path, baseKey, target, headers, RequestCacheControl.NONE, credentials);
+        return new CacheRequest(
+                cacheRule, path, baseKey, target, headers, RequestCacheControl.NONE, credentials, mayOmitBody);
     }
 
     /** Returns why a stored response may not answer this request, see {@link SharedResponseRules}; empty if it may. */

@@ -9,6 +9,7 @@ import io.redtier.runtime.load.Turn;
 import io.redtier.runtime.problem.ProblemDocument;
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
+import io.redtier.sidecar.cache.ResponseStore.HeadMatch;
 import io.redtier.sidecar.http.Problem;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.httpproxy.ProxyInterceptor;
@@ -74,6 +75,23 @@ record CacheResponder(
         }
         String status = CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now));
         CachedResponseWriter.send(request, stored, cacheRule.hidesTags(), status, now, cacheContext.bodyMemoryBudget());
+        return true;
+    }
+
+    /** Answers with the head of a fresh response; false if the request or a revalidation needs the body. */
+    boolean serveHead(HttpServerRequest request, CacheRequest cacheRequest, HeadMatch head) {
+        CacheRule cacheRule = cacheRequest.cacheRule();
+        CachedResponse stored = head.match().usable(cacheRequest);
+        long now = cacheContext.now();
+        if (stored == null
+                || head.match().found().refreshDue()
+                || !Freshness.isFresh(stored, cacheRule.policy(), cacheRequest.requestCacheControl(), now)
+                || CachedResponseWriter.needsBody(request, stored, now)) {
+            return false;
+        }
+        cacheRule.steps().used(head.match().found());
+        String status = CacheStatus.hit(Freshness.remaining(stored, cacheRule.policy(), now));
+        CachedResponseWriter.write(request, stored, head.bodyLength(), cacheRule.hidesTags(), status, now);
         return true;
     }
 

@@ -30,13 +30,38 @@ final class CachedResponseWriter {
             String status,
             long now,
             BodyMemoryBudget bodyMemoryBudget) {
+        int length = stored.body().length;
+        Future<Void> sent = write(request, stored, length, hidesTags, status, now);
+        if (length >= UnreadBody.MIN_BYTES && !sent.isComplete()) {
+            UnreadBody.watch(request, sent, bodyMemoryBudget);
+        }
+        return sent.onComplete(end -> bodyMemoryBudget.release(length));
+    }
+
+    /** Returns whether the answer to a request has the body of a stored response. */
+    static boolean needsBody(HttpServerRequest request, CachedResponse stored, long now) {
+        return !request.method().equals(HttpMethod.HEAD) && !isNotModified(request, stored, now);
+    }
+
+    private static boolean isNotModified(HttpServerRequest request, CachedResponse stored, long now) {
+        return stored.status() == 200
+                && Validators.isConditional(request.headers())
+                && Validators.isKnown(request.headers(), stored.header("ETag"), stored.header("Last-Modified"), now);
+    }
+
+    /** As {@link #send}, without a reservation. The response may lack its body unless {@link #needsBody}. */
+    static Future<Void> write(
+            HttpServerRequest request,
+            CachedResponse stored,
+            int bodyLength,
+            boolean hidesTags,
+            String status,
+            long now) {
         if (!request.isEnded()) {
             request.resume();
         }
         HttpServerResponse response = request.response();
-        boolean notModified = stored.status() == 200
-                && Validators.isConditional(request.headers())
-                && Validators.isKnown(request.headers(), stored.header("ETag"), stored.header("Last-Modified"), now);
+        boolean notModified = isNotModified(request, stored, now);
         response.setStatusCode(notModified ? 304 : stored.status());
         for (int i = 0; i < stored.headers().size(); i += 2) {
             String name = stored.headers().get(i);
@@ -46,20 +71,13 @@ final class CachedResponseWriter {
         }
         response.headers().set(AGE, Long.toString(Freshness.age(stored, now) / 1000));
         response.headers().add(CACHE_STATUS, status);
-        Future<Void> sent;
         if (notModified || stored.status() == 204) {
-            sent = response.end();
-        } else if (request.method().equals(HttpMethod.HEAD)) {
-            response.putHeader("Content-Length", Integer.toString(stored.body().length));
-            sent = response.end();
-        } else {
-            sent = response.end(Buffers.wrap(stored.body()));
+            return response.end();
         }
-        int length = stored.body().length;
-        if (length >= UnreadBody.MIN_BYTES && !sent.isComplete()) {
-            UnreadBody.watch(request, sent, bodyMemoryBudget);
-        }
-        return sent.onComplete(end -> bodyMemoryBudget.release(length));
+        return request.method().equals(HttpMethod.HEAD)
+                ? response.putHeader("Content-Length", Integer.toString(bodyLength))
+                        .end()
+                : response.end(Buffers.wrap(stored.body()));
     }
 
     private static boolean isOfContent(String header) {

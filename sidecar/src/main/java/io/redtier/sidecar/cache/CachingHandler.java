@@ -14,8 +14,10 @@ final class CachingHandler {
 
     private final CacheContext cacheContext;
     private final CacheResponder cacheResponder;
+    private final LoopLookups loopLookups;
 
-    CachingHandler(CacheContext cacheContext, CacheResponder cacheResponder) {
+    CachingHandler(CacheContext cacheContext, CacheResponder cacheResponder, LoopLookups loopLookups) {
+        this.loopLookups = loopLookups;
         this.cacheContext = cacheContext;
         this.cacheResponder = cacheResponder;
     }
@@ -29,10 +31,12 @@ final class CachingHandler {
         request.pause();
         cacheRequest.cacheRule().steps().requested(cacheRequest.baseKey());
         CacheLookup lookup = new CacheLookup(request, cacheRequest);
-        if (cacheMatch == null) {
-            lookup.find();
-        } else {
+        if (cacheMatch != null) {
             lookup.found(cacheMatch);
+        } else if (cacheRequest.readsHeadFirst()) {
+            lookup.findHead();
+        } else {
+            lookup.findWhole();
         }
     }
 
@@ -65,11 +69,32 @@ final class CachingHandler {
                     .onFailure(this::unavailable);
         }
 
-        private void found(CacheMatch cacheMatch) {
+        private void findWhole() {
+            loopLookups.findLarge(cacheRequest, this::found, this::find);
+        }
+
+        private void findHead() {
+            cacheContext
+                    .read(() -> cacheContext.responseStore().findHead(cacheRequest))
+                    .onSuccess(head -> {
+                        if (isGone() || cacheResponder.serveHead(request, cacheRequest, head)) {
+                            recordRead(head.match());
+                        } else {
+                            findWhole();
+                        }
+                    })
+                    .onFailure(this::unavailable);
+        }
+
+        private void recordRead(CacheMatch cacheMatch) {
             if (firstKey == null) {
                 firstKey = cacheMatch.key();
                 cacheRule.origin().tap().read(firstKey);
             }
+        }
+
+        private void found(CacheMatch cacheMatch) {
+            recordRead(cacheMatch);
             cacheContext.bodyMemoryBudget().release(cacheMatch.reservedBytes());
             if (isGone() || cacheResponder.serve(request, cacheRequest, cacheMatch, this::noMemory)) {
                 return;

@@ -4,7 +4,6 @@ import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.redis.loop.LoopCalls;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +25,44 @@ final class LoopLookups {
     }
 
     /**
-     * Looks up a response, and calls one of the two receivers, possibly before it returns.
+     * Looks up a response, and calls one of the two receivers, possibly before it returns. The result may wait for a rate limit
+     * without a reservation of memory, so a large response is left to {@link #findLarge}.
      *
      * @param found    receives what {@link ResponseStore#findAll} would return for the request
      * @param declined runs if {@link ResponseStore#findAll} has to look up the response
      */
     void find(CacheRequest cacheRequest, Consumer<CacheMatch> found, Runnable declined) {
-        Lookup lookup = new Lookup(cacheRequest, found, declined);
+        CacheMatch candidate = responseStore.expected(cacheRequest);
+        ReadLimits limits = responseStore.readLimits();
+        if (cacheRequest.readsHeadFirst() ? limits.isWorthSkipping(candidate.key()) : limits.isLarge(candidate.key())) {
+            found.accept(null);
+        } else {
+            run(new Lookup(cacheRequest, candidate, found, declined));
+        }
+    }
+
+    /**
+     * Looks up a response that is known to be large, for a request that is answered at once.
+     *
+     * @param otherwise runs if {@link ResponseStore#find} has to look up the response
+     */
+    void findLarge(CacheRequest cacheRequest, Consumer<CacheMatch> found, Runnable otherwise) {
+        CacheMatch candidate = responseStore.expected(cacheRequest);
+        if (!responseStore.readLimits().isLarge(candidate.key())) {
+            otherwise.run();
+            return;
+        }
+        Consumer<CacheMatch> unlessIncomplete = match -> {
+            if (match == null) {
+                otherwise.run();
+            } else {
+                found.accept(match);
+            }
+        };
+        run(new Lookup(cacheRequest, candidate, unlessIncomplete, otherwise));
+    }
+
+    private static void run(Lookup lookup) {
         boolean started;
         try {
             started = lookup.start();
@@ -53,7 +83,7 @@ final class LoopLookups {
         private final CacheRule cacheRule;
         private final Consumer<CacheMatch> found;
         private final Runnable declined;
-        private CacheMatch candidate;
+        private final CacheMatch candidate;
         private String pathVersion;
         private boolean awaitsVersion;
         private Read<ResponseCacheEntry> response;
@@ -61,15 +91,15 @@ final class LoopLookups {
         private boolean holding;
         private boolean ended;
 
-        Lookup(CacheRequest cacheRequest, Consumer<CacheMatch> found, Runnable declined) {
+        Lookup(CacheRequest cacheRequest, CacheMatch candidate, Consumer<CacheMatch> found, Runnable declined) {
             this.cacheRequest = cacheRequest;
             this.cacheRule = cacheRequest.cacheRule();
+            this.candidate = candidate;
             this.found = found;
             this.declined = declined;
         }
 
         private boolean start() {
-            candidate = responseStore.expected(cacheRequest);
             pathVersion = responseStore.pathVersions().cached(cacheRule, cacheRequest.path());
             // The version comes first, so that the response does not wait for it if one node has both.
             return (pathVersion != null || startVersion()) && startResponse();
@@ -95,7 +125,7 @@ final class LoopLookups {
                 response = new Read<>(near, true);
                 return true;
             }
-            readLimit = responseStore.readLimits().reserve(List.of(candidate.key()));
+            readLimit = responseStore.readLimits().reserve(candidate.key());
             return cacheRule.origin().findOnLoop(redis, candidate.key(), readLimit, false, this::responseRead);
         }
 

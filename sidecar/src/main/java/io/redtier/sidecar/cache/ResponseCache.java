@@ -56,7 +56,13 @@ public final class ResponseCache {
                 (request, cache) -> forward.accept(request, withTags(request, cache));
         CacheResponder cacheResponder = new CacheResponder(
                 cacheContext, new BackgroundRevalidation(app, cacheContext, cacheRules), toApp, refuse);
-        return new Lookups(cacheRules, cacheContext, redis, toApp, new CachingHandler(cacheContext, cacheResponder));
+        LoopLookups loopLookups = new LoopLookups(redis, responseStore);
+        return new Lookups(
+                cacheRules,
+                cacheContext,
+                loopLookups,
+                toApp,
+                new CachingHandler(cacheContext, cacheResponder, loopLookups));
     }
 
     private ProxyInterceptor withTags(HttpServerRequest request, ProxyInterceptor cache) {
@@ -83,7 +89,7 @@ public final class ResponseCache {
         Lookups(
                 CacheRules cacheRules,
                 CacheContext cacheContext,
-                LoopCalls redis,
+                LoopLookups loopLookups,
                 BiConsumer<HttpServerRequest, ProxyInterceptor> forward,
                 CachingHandler cachingHandler) {
             this.cacheRules = cacheRules;
@@ -91,7 +97,7 @@ public final class ResponseCache {
             this.forward = forward;
             this.cachingHandler = cachingHandler;
             this.refresher = new PathVersionRefresher(cacheContext);
-            this.loopLookups = new LoopLookups(redis, cacheContext.responseStore());
+            this.loopLookups = loopLookups;
         }
 
         /**

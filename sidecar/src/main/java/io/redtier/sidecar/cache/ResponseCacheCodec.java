@@ -1,9 +1,15 @@
 package io.redtier.sidecar.cache;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.redtier.runtime.invalidation.VersionMarker.Role;
 import io.redtier.sidecar.cache.ResponseCacheEntry.PathVersion;
 import io.redtier.sidecar.cache.ResponseCacheEntry.VaryPointer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
 
 /** Reads and writes entries of response caches in the format that all versions of the sidecar share. */
@@ -22,7 +28,7 @@ final class ResponseCacheCodec {
     record Format(
             int status,
             List<String> headers,
-            byte[] body,
+            @JsonDeserialize(using = BodyDecoder.class) byte[] body,
             long born,
             ResponseCacheControl life,
             List<String> vary,
@@ -53,6 +59,22 @@ final class ResponseCacheCodec {
             return entry instanceof VaryPointer pointer
                     ? new Format(0, List.of(), NO_BODY, 0, null, pointer.vary(), "")
                     : new Format(0, List.of(), NO_BODY, 0, null, null, ((PathVersion) entry).id());
+        }
+    }
+
+    /** Copies a body once. Jackson's own way collects a large one in blocks first. */
+    static final class BodyDecoder extends JsonDeserializer<byte[]> {
+        @Override
+        public byte[] deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            Body body = new Body();
+            parser.readBinaryValue(body);
+            return body.bytes();
+        }
+    }
+
+    private static final class Body extends ByteArrayOutputStream {
+        byte[] bytes() {
+            return count == buf.length ? buf : toByteArray();
         }
     }
 

@@ -13,7 +13,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,26 +106,54 @@ public final class ResponseStore {
      * @throws BodyMemoryBudget.FullException if there is no room to read it
      */
     public CacheMatch find(CacheRequest cacheRequest) {
+        CacheMatch match = find(cacheRequest, key -> read(cacheRequest.cacheRule(), key));
+        if (match.found() == null) {
+            return match;
+        }
+        readLimits.record(match.key(), match.response().bytes());
+        long reserved = match.response().body().length;
+        // It is there already; the next one finds less room.
+        bodyMemoryBudget.reserve(reserved);
+        return new CacheMatch(match.key(), match.vary(), match.found(), match.pathVersion(), reserved);
+    }
+
+    /** @param match has no response, or one whose body is left out; see {@link StoredHead} */
+    record HeadMatch(CacheMatch match, int bodyLength) {}
+
+    /**
+     * Looks up a response without its body. If there is none, {@link #find} may still find one.
+     *
+     * @throws RedisUnavailableException if Redis is
+     */
+    HeadMatch findHead(CacheRequest cacheRequest) {
+        AtomicInteger bodyLength = new AtomicInteger();
+        CacheMatch match = find(cacheRequest, key -> {
+            StoredHead head = StoredHead.read(cacheRequest.cacheRule(), key);
+            if (head == null) {
+                return null;
+            }
+            bodyLength.set(head.bodyLength());
+            readLimits.record(key, head.found().value().bytes() + head.bodyLength());
+            return head.found();
+        });
+        return new HeadMatch(match, bodyLength.get());
+    }
+
+    private CacheMatch find(CacheRequest cacheRequest, Function<String, Found<ResponseCacheEntry>> read) {
         CacheRule cacheRule = cacheRequest.cacheRule();
         String pathVersion = pathVersion(cacheRequest);
         String url = cacheRequest.url();
         List<String> vary = union(cacheRule.vary(), varyByUrl.getIfPresent(url));
         for (int reads = 1; ; reads++) {
             String key = ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers());
-            Found<ResponseCacheEntry> found = read(cacheRule, key);
+            Found<ResponseCacheEntry> found = read.apply(key);
             if (found != null && found.value() instanceof VaryPointer pointer && reads < MAX_READS) {
                 vary = union(vary, pointer.vary());
                 varyByUrl.put(url, vary);
                 continue;
             }
-            if (found == null || !(found.value() instanceof CachedResponse response)) {
-                return new CacheMatch(key, vary, null, pathVersion, 0);
-            }
-            readLimits.record(key, response);
-            long reserved = response.body().length;
-            // It is there already; the next one finds less room.
-            bodyMemoryBudget.reserve(reserved);
-            return new CacheMatch(key, vary, found, pathVersion, reserved);
+            boolean isResponse = found != null && found.value() instanceof CachedResponse;
+            return new CacheMatch(key, vary, isResponse ? found : null, pathVersion, 0);
         }
     }
 
@@ -288,7 +318,7 @@ public final class ResponseStore {
         CacheLease<ResponseCacheEntry> tagged =
                 tags.isEmpty() ? fillLease.lease() : fillLease.lease().tagged(tags);
         if (cacheMatch.vary().containsAll(response.vary())) {
-            readLimits.record(cacheMatch.key(), response);
+            readLimits.record(cacheMatch.key(), response.bytes());
             return tagged.store(response, storageTime);
         }
         List<String> vary = union(cacheMatch.vary(), response.vary());

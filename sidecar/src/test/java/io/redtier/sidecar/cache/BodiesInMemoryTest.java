@@ -169,7 +169,7 @@ class BodiesInMemoryTest {
         CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), steps);
         CacheRequest.Target target = new CacheRequest.Target("hello", "/a", null);
         return new CacheRequest(
-                cacheRule, "/a", "hello/a", target, none, RequestCacheControl.of(none), Credentials.NONE);
+                cacheRule, "/a", "hello/a", target, none, RequestCacheControl.of(none), Credentials.NONE, false);
     }
 
     @Test

@@ -25,7 +25,8 @@ class ResponseHistoryTest {
                 new CacheRequest.Target("shop", "/page", null),
                 headers,
                 RequestCacheControl.NONE,
-                RULE.credentialHeaders().find(headers));
+                RULE.credentialHeaders().find(headers),
+                false);
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ class ResponsesInMemoryTest {
         CacheRule cacheRule = CacheRule.of("pages", ResponseCachingPolicyTest.policy(Mode.Bypass), Set.of(), steps);
         CacheRequest.Target target = new CacheRequest.Target("hello", "/a", null);
         return new CacheRequest(
-                cacheRule, "/a", "hello/a", target, NONE, RequestCacheControl.of(NONE), Credentials.NONE);
+                cacheRule, "/a", "hello/a", target, NONE, RequestCacheControl.of(NONE), Credentials.NONE, false);
     }
 
     @Test

@@ -150,6 +150,17 @@ class EventLoopIT {
     }
 
     @Test
+    void readsAVeryLargeResponseWithOneCommand() {
+        String body = "x".repeat(900_000);
+        world.app.answer("/limited/pages/huge", request -> request.response().end(body));
+
+        assertThat(world.awaitHitOnLoop("/limited/pages/huge?user=huge").body()).isEqualTo(body);
+        assertThat(world.callers("GET", "huge").size())
+                .as("the response, and perhaps its path's version")
+                .isBetween(1, 2);
+    }
+
+    @Test
     void aWorkerReplacesAnUnreadableResponse() {
         String target = "/limited/pages/broken?user=broken";
         world.app.answer("/limited/pages/broken");

@@ -92,6 +92,11 @@ final class BatchRead<T> {
         if (found != null) {
             fetched.add(new FetchedEntry<>(keys.get(one.index), one.store, one.mark, found));
         }
+        return complete(snapshot, found);
+    }
+
+    /** Returns the result for an entry that was read whole. It is null if it counts as missing. */
+    static <T> Read<T> complete(CacheSnapshot<T> snapshot, Decoded<T> found) {
         boolean absence = found != null && found.value() == null;
         return new Read<>(
                 absence ? new Found<>(null, Lookup.Source.NEGATIVE_HIT, false) : PolicySteps.found(snapshot, found),

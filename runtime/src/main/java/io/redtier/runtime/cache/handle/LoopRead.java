@@ -31,6 +31,7 @@ record LoopRead<T>(CacheSnapshot<T> snapshot, String key, int longest) {
         if (snapshot.isHash()
                 || (compressAbove != null && compressAbove < longest)
                 || (from != ReadFrom.Primary && !snapshot.redis().isClustered())
+                || snapshot.nearEntry(key) != null
                 || !knowsInvalidations()) {
             return false;
         }
@@ -79,6 +80,6 @@ record LoopRead<T>(CacheSnapshot<T> snapshot, String key, int longest) {
             }
             snapshot.keepNear(key, store, mark, found);
         }
-        return new Read<>(PolicySteps.found(snapshot, found), true);
+        return BatchRead.complete(snapshot, found);
     }
 }

@@ -152,7 +152,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     }
 
     /**
-     * Reads one key from Redis as {@link #findAll} does, without blocking the event loop. Does not look into the near cache.
+     * Reads one key from Redis as {@link #findAll} does, without blocking the event loop. Declines a key of the near cache.
      *
      * @param then receives the result later, or null if {@link #findAll} has to read the key
      * @return false if {@link #findAll} has to read the key; {@code then} is not called in that case
@@ -165,6 +165,17 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                                 redis,
                                 latest ? ReadFrom.Primary : snapshot.policy().readFrom(),
                                 then);
+    }
+
+    /**
+     * Reads up to {@code bytes} of each end of an entry from the primary. Does not look into the near cache.
+     *
+     * @return null if the entry is absent, compressed or a Hash
+     * @throws RedisUnavailableException if Redis is
+     */
+    public @Nullable EntryEnds<T> findEnds(String key, int bytes) {
+        CacheSnapshot<T> snapshot = snapshots.readable();
+        return snapshot == null ? null : EntryEnds.read(snapshot, key, bytes);
     }
 
     @Override

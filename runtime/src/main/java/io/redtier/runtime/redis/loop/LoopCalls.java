@@ -29,6 +29,9 @@ public final class LoopCalls implements AutoCloseable {
     /** The outcome of a call that certainly had no effect, so that the caller can make it in another way. */
     public static final Object NOT_EXECUTED = new Object();
 
+    /** A longer reply closes its connection. */
+    public static final int MAX_REPLY_BYTES = 1 << 20;
+
     /** So many calls wait for no further ones. */
     private static final int LARGE_BATCH = 16;
 

@@ -39,8 +39,6 @@ import redis.clients.jedis.exceptions.JedisException;
 final class LoopConnection implements EventLoop.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(LoopConnection.class);
 
-    private static final int MAX_REPLY_BYTES = 1 << 20;
-
     /** No call waits for the connection, so a TLS handshake may take its time in a JVM that has just started. */
     private static final long OPEN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -69,7 +67,7 @@ final class LoopConnection implements EventLoop.Receiver {
     private final boolean forReads;
     private final Consumer<LoopConnection> sendSoon;
     private final Runnable forget;
-    private final ReplyDecoder decoder = new ReplyDecoder(MAX_REPLY_BYTES);
+    private final ReplyDecoder decoder = new ReplyDecoder(LoopCalls.MAX_REPLY_BYTES);
     private final SendWindow window = new SendWindow();
     private final List<Call> unsent = new ArrayList<>();
     private final Queue<RoundTrip> inFlight = new ArrayDeque<>();
