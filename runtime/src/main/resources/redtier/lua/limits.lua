@@ -22,6 +22,8 @@
 --    still overlaps; compared by cross-multiplication. Stored: count, number of the window, count before
 -- L  sliding window log: a list with an entry (time, sum so far, cost) for each request. The sums make the cost of any
 --    part of the list a subtraction, and let entries be found by halving.
+--    A refund sets its entry's cost to 0. While such holes remain, the sums are too high, and the last entry has two more
+--    numbers: the cost of the whole list, and the number of holes made. Both costs are upper bounds, so the lower one counts.
 -- B  bucket as a meter: token bucket, and leaky bucket as a meter (ITU-T I.371: the virtual scheduling of GCRA and this
 --    "continuous-state leaky bucket" decide the same). One cost is `window` units, each tick drains `limit` units: no
 --    division is rounded, and the level does not depend on the limit. Stored: level, tick, tick until which the key lives
@@ -33,7 +35,7 @@
 --    permit, or 0 to take none. The further numbers are permits to release first. permits.lua renews and releases.
 --
 -- Given back is what was counted and nothing else, so that what did take place stays counted: F while that window runs,
--- C while its window tells something, L that very entry, which takes a step for each that came later.
+-- C while its window tells something, L that very entry.
 -- luacheck: read globals enter_margin write_with_margin
 local call, floor, ceil, max, read, write = redis.call, math.floor, math.ceil, math.max, struct.unpack, struct.pack
 local mode, limits, allowed = ARGV[1], #KEYS, 1
@@ -47,8 +49,8 @@ local micros = time[1] * 1000000 + time[2]
 local key, argument, kind, watch, limit, capacity, window, tick, cost, now, used, stamp, before, free, retry, delay, first
 -- For how many ticks the key will live at least with the ttl that it has.
 local lives
--- The state of a log: how many entries it has, and how one is read and found.
-local length, entry, search
+-- The state of a log: how many entries it has, how one is read and found, and its holes; nil if its last entry needs no update.
+local length, entry, search, holes
 -- How many requests there are, how many of them fit, and whether the key holds something else.
 local times, fit, alien = 1, 0, false
 -- Where a request to be given back was counted, and whether something was given back.
@@ -217,8 +219,7 @@ for step = 1, 2 * limits do
         local high = length
         while low < high do
           local middle = floor((low + high) / 2)
-          local seen, sum = entry(middle)
-          if found(seen, sum) then
+          if found(entry(middle)) then
             high = middle
           else
             low = middle + 1
@@ -226,28 +227,60 @@ for step = 1, 2 * limits do
         end
         return low
       end
-      if counted then
-        local index = search(0, function(seen) return seen >= counted end)
-        while index < length and not changed do
+      local last, whole = length > 0 and call('LINDEX', key, '-1'), nil
+      holes = nil
+      if last and #last > 24 then
+        whole, holes = read('>dd', last, 25)
+      end
+      if counted and last then
+        local function is_refunded(index)
           local seen, _, part = entry(index)
-          if seen ~= counted then
-            break
+          return seen == counted and part == cost, seen > counted
+        end
+        -- Merged requests share a time. If their costs are equal, their holes come first.
+        local index = search(0, function(seen, _, part) return seen > counted or seen == counted and part > 0 end)
+        changed = index < length and is_refunded(index)
+        if not changed then
+          local passed
+          index = search(0, function(seen) return seen >= counted end) - 1
+          while index < length - 1 and not changed and not passed do
+            index = index + 1
+            changed, passed = is_refunded(index)
           end
-          changed = part == cost
-          index = index + 1
         end
         if changed then
-          for later = index, length - 1 do
-            local seen, sum, part = entry(later)
-            call('LSET', key, later - 1, write('>ddd', seen, sum - cost, part))
+          if not whole then
+            local _, sum, part = entry(0)
+            whole, holes = read('>d', last, 9) - sum + part, 0
           end
-          call('RPOP', key)
-          length = length - 1
+          call('LSET', key, index, write('>ddd', counted, select(2, entry(index)), 0))
+          whole, holes = whole - cost, holes + 1
+          -- Holes are closed among the last 32 entries, or all at once when there are as many as requests to move.
+          local from = 2 * holes > length and 1 or length - index <= 32 and max(1, index)
+          while from and from > 1 and select(3, entry(from - 1)) == 0 do
+            from = from - 1
+          end
+          if from and from < length then
+            -- The first entry stays, because a migrating slot refuses a key that is missing.
+            local moved, kept, _, sum = call('RPOP', key, length - from), {}, entry(-1)
+            for at = #moved, 1, -1 do
+              local seen, _, part = read('>ddd', moved[at])
+              if part > 0 then
+                sum = sum + part
+                kept[#kept + 1] = write('>ddd', seen, sum, part)
+              end
+            end
+            for at = 1, #kept, 1000 do
+              call('RPUSH', key, unpack(kept, at, math.min(#kept, at + 999)))
+            end
+            length, holes = from + #kept, from > 1 and max(0, holes - #moved + #kept) or 0
+          end
+          last = call('LINDEX', key, '-1')
         end
       end
-      if length > 0 then
+      if last then
         local newest, oldest, sum, part
-        newest, stamp = entry(-1)
+        newest, stamp = read('>dd', last)
         local ahead = newest - now
         now = max(now, newest)
         oldest, sum, part = entry(0)
@@ -257,9 +290,31 @@ for step = 1, 2 * limits do
             oldest, sum, part = entry(first)
           end
         end
+        while part == 0 and first < length do
+          first = first + 1
+          if first < length then
+            sum, part = select(2, entry(first))
+          end
+        end
         if first < length then
           used = stamp - sum + part
           before = newest + window - now
+        end
+        if holes then
+          if holes > 0 then
+            local expired, side = 2 * first <= length, 0
+            for index = expired and 0 or first, (expired and first or length) - 1 do
+              side = side + select(3, entry(index))
+            end
+            whole = expired and whole - side or side
+          end
+          if holes > 0 and whole < used then
+            used = whole
+          else
+            holes = 0
+          end
+          -- Also a rejection removes expired entries, so that they are read only once.
+          changed = changed or counts and (first > 0 or ahead > 0)
         end
         if ahead > 0 and counts and length <= 1000 then
           now = now - ahead
@@ -270,6 +325,7 @@ for step = 1, 2 * limits do
         elseif ahead > window and counts then
           -- One entry for all: to move so many would hold the server up.
           now, stamp, before, first, length = now - ahead, used, window, 0, 1
+          holes = nil
           call('LTRIM', key, -1, -1)
           call('LSET', key, 0, write('>ddd', now, used, used))
         end
@@ -307,7 +363,19 @@ for step = 1, 2 * limits do
         retry = 1000
       else
         local needed = stamp + take + cost - limit
-        local index = search(first, function(_, sum) return sum >= needed end)
+        local index
+        if holes and holes > 0 then
+          -- Beyond these entries, the sums give a time that is late enough.
+          local excess = used + take + cost - limit
+          for at = first, math.min(length, first + 100) - 1 do
+            excess = excess - select(3, entry(at))
+            if excess <= 0 then
+              index = at
+              break
+            end
+          end
+        end
+        index = index or search(first, function(_, sum) return sum >= needed end)
         retry = window
         if index < length then
           retry = entry(index) + window - now
@@ -316,7 +384,7 @@ for step = 1, 2 * limits do
     end
     if states then
       states[i] = {key, kind, limit, window, tick, cost, now, used, stamp, before, free, retry, delay, first, changed,
-        fit, lives}
+        fit, lives, holes}
     end
   else
     if full and grows and allowed == 1 then
@@ -324,7 +392,7 @@ for step = 1, 2 * limits do
     end
     if states then
       key, kind, limit, window, tick, cost, now, used, stamp, before, free, retry, delay, first, changed, fit,
-        lives = unpack(states[i])
+        lives, holes = unpack(states[i], 1, 18)
     end
     local change, reset = 0, 0
     if (mode == '1' and allowed == 1 or apart) and not alien then
@@ -354,8 +422,16 @@ for step = 1, 2 * limits do
           write_with_margin('RPUSH', key, write('>ddd', now, stamp + sum, cost))
         end
         -- After RPUSH, because a full Redis checks only the first write.
+        if holes and change > 0 then
+          local index = -1 - change / cost
+          call('LSET', key, index, string.sub(call('LINDEX', key, index), 1, 24))
+        end
         if first > 0 then
           call('LTRIM', key, first, -1)
+        end
+        local last = holes and used > 0 and call('LINDEX', key, '-1')
+        if last and (holes > 0 or #last > 24) then
+          write_with_margin('LSET', key, '-1', string.sub(last, 1, 24) .. (holes > 0 and write('>dd', used, holes) or ''))
         end
         call('PEXPIRE', key, ttl)
       elseif kind == 'P' then

@@ -108,6 +108,20 @@ abstract class RedtierContract extends CacheContract {
     }
 
     @Test
+    void aLogForgetsRefundedRequests() {
+        RateLimiter limiter = stage.redtier().limiter();
+        limiter.check("SlidingWindowLog", "bob", 1);
+        Decision second = limiter.check("SlidingWindowLog", "bob", 1);
+        limiter.check("SlidingWindowLog", "bob", 1);
+
+        assertThat(limiter.refund(second)).isTrue();
+
+        Decision last = limiter.check("SlidingWindowLog", "bob", 1);
+        assertThat(last.allowed()).isTrue();
+        assertThat(last.degraded()).isFalse();
+    }
+
+    @Test
     void limitsAreDecidedTogetherAndCanBeGivenBack() {
         RateLimiter limiter = stage.redtier().limiter();
         RequestAttributes request =

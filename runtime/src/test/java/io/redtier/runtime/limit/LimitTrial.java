@@ -283,8 +283,11 @@ final class LimitTrial {
 
     /** The script with the test's clock, whose keys never expire but tell the time to live that they were to get. */
     static byte[] script(Jedis redis) {
-        String source = LuaSources.of("memory", "limits");
-        source = replace(source, "call('TIME')", "call('MGET', '" + SECONDS + "', '" + MICROS + "')");
+        return script(redis, LuaSources.of("memory", "limits"));
+    }
+
+    static byte[] script(Jedis redis, String original) {
+        String source = replace(original, "call('TIME')", "call('MGET', '" + SECONDS + "', '" + MICROS + "')");
         source = replace(source, "state, 'PX', ttl)", "state) call('SET', '" + TTL + "', ttl)");
         source = replace(source, "call('PEXPIRE', key, ttl)", "call('SET', '" + TTL + "', ttl)");
         return redis.scriptLoad(source).getBytes(StandardCharsets.US_ASCII);

@@ -20,12 +20,21 @@ public final class RoundTrips {
     /** Returns how many scripts the server has run. */
     public static long scripts(RedisServers.Server server) {
         try (Jedis redis = server.connect()) {
-            return Pattern.compile("cmdstat_eval\\w*:calls=(\\d+)")
-                    .matcher(redis.info("commandstats"))
-                    .results()
-                    .mapToLong(calls -> Long.parseLong(calls.group(1)))
-                    .sum();
+            return calls(redis, "eval\\w*");
         }
+    }
+
+    /** Returns how many commands the server has run, including those inside scripts. */
+    public static long commands(Jedis redis) {
+        return calls(redis, "\\S+");
+    }
+
+    private static long calls(Jedis redis, String commands) {
+        return Pattern.compile("cmdstat_" + commands + ":calls=(\\d+)")
+                .matcher(redis.info("commandstats"))
+                .results()
+                .mapToLong(calls -> Long.parseLong(calls.group(1)))
+                .sum();
     }
 
     /**
@@ -33,6 +42,17 @@ public final class RoundTrips {
      * and reports about policies now and then.
      */
     public static List<String> during(RedisServers.Server server, String text, Runnable action) throws IOException {
+        return monitor(server, text, false, action);
+    }
+
+    /** As {@link #during}, but only the commands inside scripts. */
+    public static List<String> insideScripts(RedisServers.Server server, String text, Runnable action)
+            throws IOException {
+        return monitor(server, text, true, action);
+    }
+
+    private static List<String> monitor(RedisServers.Server server, String text, boolean insideScripts, Runnable action)
+            throws IOException {
         String end = UUID.randomUUID().toString();
         List<String> seen = new ArrayList<>();
         try (Socket socket = new Socket("127.0.0.1", server.port());
@@ -49,7 +69,7 @@ public final class RoundTrips {
             redis.echo(end);
             String line = lines.readLine();
             while (!line.contains(end)) {
-                if (line.contains(text) && !line.contains(" lua] ") && !line.contains("\"redtier:")) {
+                if (line.contains(text) && line.contains(" lua] ") == insideScripts && !line.contains("\"redtier:")) {
                     seen.add(line);
                 }
                 line = lines.readLine();

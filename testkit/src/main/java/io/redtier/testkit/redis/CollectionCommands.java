@@ -36,7 +36,7 @@ final class CollectionCommands {
         commands.put("LPUSH", args -> own.push(args, true));
         commands.put("RPUSH", args -> own.push(args, false));
         commands.put("LPOP", args -> own.pop(args.get(0), true));
-        commands.put("RPOP", args -> own.pop(args.get(0), false));
+        commands.put("RPOP", args -> args.size() == 1 ? own.pop(args.get(0), false) : own.popLast(args));
     }
 
     private Map<String, String> fields(String key) {
@@ -134,6 +134,15 @@ final class CollectionCommands {
                 .all();
         args.subList(1, args.size()).forEach(item -> items.add(atHead ? 0 : items.size(), item));
         return (long) items.size();
+    }
+
+    private Object popLast(List<String> args) {
+        List<Object> popped = new ArrayList<>();
+        int count = Math.min(Integer.parseInt(args.get(1)), items(args.get(0)).size());
+        while (popped.size() < count) {
+            popped.add(pop(args.get(0), false));
+        }
+        return popped.isEmpty() ? null : popped;
     }
 
     private Object pop(String key, boolean atHead) {
