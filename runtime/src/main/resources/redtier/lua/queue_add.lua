@@ -28,34 +28,34 @@ local function has_unclaimed()
   return false
 end
 
+-- The loop runs for up to 1000 jobs, so it formats nothing twice, and reads a job only if some of the IDs are known.
+local run, sub, time, token = redis.call, string.sub, string.format('%.0f', now), ARGV[2] .. '.'
+local id_at, some_known, written = #ARGV[1] + #':job:' + 1, run('EXISTS', unpack(KEYS, 5)) > 0, {}
 local added, awake, wake = {}, has_unclaimed(), false
 for i = 5, #KEYS do
-  local first = (i - 5) * 2 + 3
-  local id = string.sub(KEYS[i], #ARGV[1] + #':job:' + 1)
-  local delay, call = tonumber(ARGV[first + 1]), ARGV[2] .. '.' .. i
-  local known = redis.call('HMGET', KEYS[i], 'added', 'call')
-  if known[1] then
-    added[#added + 1] = known[2] == call and 1 or 0
-  elseif some_forgotten and redis.call('ZSCORE', KEYS[4], call) then
-    added[#added + 1] = 1
+  local key, call = KEYS[i], token .. i
+  local known = (some_known or written[key]) and run('HMGET', key, 'added', 'call')
+  if known and known[1] then
+    added[i - 4] = known[2] == call and 1 or 0
+  elseif some_forgotten and run('ZSCORE', KEYS[4], call) then
+    added[i - 4] = 1
   else
-    local due = string.format('%.0f', now + delay)
-    redis.call('HSET', KEYS[i], 'payload', ARGV[first], 'attempts', 0, 'added', string.format('%.0f', now),
-      'state', delay > 0 and 'Delayed' or 'Waiting', 'call', call)
-    if trace then
-      redis.call('HSET', KEYS[i], 'trace', trace)
-    end
-    if tracestate then
-      redis.call('HSET', KEYS[i], 'tracestate', tracestate)
-    end
-    if delay > 0 then
-      redis.call('HSET', KEYS[i], 'due', due)
-      redis.call('ZADD', KEYS[2], due, id)
+    local id, delay = sub(key, id_at), ARGV[2 * i - 6]
+    local state, field, place = 'Waiting', 'entry'
+    if delay == '0' then
+      place = run('XADD', KEYS[1], '*', 'id', id)
     else
-      redis.call('XADD', KEYS[1], '*', 'id', id)
+      state, field, place = 'Delayed', 'due', string.format('%.0f', now + delay)
+      run('ZADD', KEYS[2], place, id)
     end
-    added[#added + 1] = 1
-    wake = wake or delay > 0 or not awake
+    run('HSET', key, 'attempts', '0', 'added', time, 'state', state, 'call', call, field, place, 'payload', ARGV[2 * i - 7])
+    if tracestate then
+      run('HSET', key, 'trace', trace, 'tracestate', tracestate)
+    elseif trace then
+      run('HSET', key, 'trace', trace)
+    end
+    added[i - 4], written[key] = 1, true
+    wake = wake or delay ~= '0' or not awake
   end
 end
 if wake then

@@ -39,7 +39,7 @@ local function queue_end(ready, leases, jobs, keep, events, forgotten, repeats, 
     if keep == '0' then
       redis.call('DEL', job[1])
     else
-      redis.call('HDEL', job[1], 'payload', 'error', 'claim', 'due')
+      redis.call('HDEL', job[1], 'payload', 'error', 'claim', 'due', 'entry')
       redis.call('HSET', job[1], 'state', 'Completed', 'ended', job[3])
       redis.call('PEXPIRE', job[1], keep)
     end

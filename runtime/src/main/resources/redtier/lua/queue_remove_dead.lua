@@ -7,7 +7,7 @@ local function queue_remove_dead(ready, dead, key, id, retry)
   if retry then
     redis.call('HSET', key, 'attempts', 0, 'spared', 0, 'state', 'Waiting')
     redis.call('HDEL', key, 'terminated', 'postponed')
-    redis.call('XADD', ready, '*', 'id', id)
+    redis.call('HSET', key, 'entry', redis.call('XADD', ready, '*', 'id', id))
   else
     redis.call('DEL', key)
   end

@@ -17,6 +17,6 @@ redis.call('HSET', KEYS[3], 'state', 'Waiting', 'ended', ARGV[2], 'attempts', to
 if ARGV[6] == '1' then
   redis.call('HINCRBY', KEYS[3], 'terminated', 1)
 end
-redis.call('XADD', KEYS[1], '*', 'id', ARGV[4])
+redis.call('HSET', KEYS[3], 'entry', redis.call('XADD', KEYS[1], '*', 'id', ARGV[4]))
 redis.call('PUBLISH', ARGV[5], 'work')
 return 1
