@@ -259,6 +259,19 @@ class LocalApiBulkCachesIT {
         }
     }
 
+    @Test
+    void changesThatAreWrittenBehindArePipelined() {
+        Map<String, Object> values = numbered("change", 100, "x".repeat(100));
+        String[] keys = values.keySet().toArray(String[]::new);
+
+        try (Jedis redis = world.redis.connect()) {
+            assertThat(fewestReads(redis, () -> put("behind", values))).isLessThan(20);
+            assertThat(fewestReads(
+                            redis, () -> assertThat(values(get("behind", keys))).isEqualTo(values)))
+                    .isLessThan(20);
+        }
+    }
+
     /** Returns how often Redis reads from its sockets during a call, which each round trip needs at least once. */
     private static long fewestReads(Jedis redis, Runnable call) {
         return IntStream.range(0, 5)

@@ -1,6 +1,6 @@
 package io.redtier.runtime.cache;
 
-import java.util.ArrayList;
+import io.redtier.runtime.redis.BatchLimits;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -11,9 +11,9 @@ import java.util.function.ToLongFunction;
  */
 public final class BatchSizer {
     /** Keys per round trip. */
-    static final int MAX_KEYS = 1_000;
+    static final int MAX_KEYS = BatchLimits.MAX_KEYS;
     /** Bytes per round trip, unless a single value has more. */
-    public static final int MAX_BYTES = 4 << 20;
+    public static final int MAX_BYTES = BatchLimits.MAX_BYTES;
 
     private static final int WEIGHT = 16;
 
@@ -56,19 +56,6 @@ public final class BatchSizer {
 
     /** @param size what each takes in bytes */
     public static <E> List<List<E>> split(Collection<E> all, ToLongFunction<E> size) {
-        List<List<E>> batches = new ArrayList<>();
-        List<E> batch = List.of();
-        long bytes = 0;
-        for (E one : all) {
-            long more = size.applyAsLong(one);
-            if (batch.isEmpty() || batch.size() == MAX_KEYS || bytes + more > MAX_BYTES) {
-                batch = new ArrayList<>();
-                batches.add(batch);
-                bytes = 0;
-            }
-            batch.add(one);
-            bytes += more;
-        }
-        return batches;
+        return BatchLimits.split(all, size);
     }
 }

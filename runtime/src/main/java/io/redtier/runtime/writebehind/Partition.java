@@ -7,6 +7,7 @@ import static io.redtier.runtime.redis.script.ScriptValues.text;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
+import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.script.Script;
 import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.zip.CRC32;
 
@@ -46,12 +48,13 @@ record Partition(RedisConnection redis, String base) {
     private static final Script DEAD = Script.load("behind_dead");
     private static final Script STATS = Script.load("behind_stats");
 
-    /** The result of recording a change. */
+    /** The result of recording changes. */
     enum Append {
         FULL,
         NOTED,
         NONE_TO_REPLACE,
-        TOO_MANY_DEAD
+        TOO_MANY_DEAD,
+        PARTLY_NOTED
     }
 
     /** A stored change; {@code id} grows with each change of the partition. */
@@ -104,34 +107,55 @@ record Partition(RedisConnection redis, String base) {
         return KeySchema.keyOf(text(name));
     }
 
-    /** Records a change, only once even if the reply is lost. */
-    Append append(String key, byte[] value, long most) {
-        return append(key, value, most, false);
+    /**
+     * Returns the call that records up to 1000 changes, only once even if the reply is lost.
+     *
+     * @param onlyInstead records a single change only if it replaces a pending change of the same key
+     */
+    ScriptBatch.Call appendCall(List<Map.Entry<String, byte[]>> changes, long most, boolean onlyInstead) {
+        List<byte[]> arguments = new ArrayList<>(List.of(
+                bytes(most), bytes(UUID.randomUUID().toString()), bytes(onlyInstead ? 1 : 0), bytes(UNCOUNTED_DEAD)));
+        for (Map.Entry<String, byte[]> change : changes) {
+            arguments.add(name(change.getKey()));
+            arguments.add(change.getValue());
+        }
+        return new ScriptBatch.Call(List.of(changes(), pending(), base + ":appended", dead()), arguments);
     }
 
-    /** Replaces a pending change of the same key. */
-    Append replace(String key, byte[] value, long most) {
-        return append(key, value, most, true);
+    /** Runs calls of {@link #appendCall} for any partitions. */
+    static List<Append> append(RedisConnection redis, List<ScriptBatch.Call> calls) {
+        return run(redis, APPEND, calls, Repeat.PATIENT).stream()
+                .map(reply -> Append.values()[Math.toIntExact((Long) reply)])
+                .toList();
     }
 
-    private Append append(String key, byte[] value, long most, boolean onlyInstead) {
-        Object reply = redis.eval(
-                APPEND,
-                List.of(changes(), pending(), base + ":appended", dead()),
-                List.of(
-                        name(key),
-                        value,
-                        bytes(most),
-                        bytes(UUID.randomUUID().toString()),
-                        bytes(onlyInstead ? 1 : 0),
-                        bytes(UNCOUNTED_DEAD)),
-                Repeat.PATIENT);
-        return Append.values()[Math.toIntExact((Long) reply)];
+    /**
+     * Returns the call that reads the newest pending values of the first keys, up to a total size.
+     *
+     * @param needsFirst whether the first value is read even if it is larger
+     */
+    ScriptBatch.Call readCall(List<String> keys, int mostBytes, boolean needsFirst) {
+        List<byte[]> arguments = new ArrayList<>(List.of(bytes(mostBytes), bytes(needsFirst ? 1 : 0)));
+        keys.forEach(key -> arguments.add(name(key)));
+        return new ScriptBatch.Call(List.of(changes(), pending()), arguments);
     }
 
-    /** The newest pending value, or null. */
-    byte[] read(String key) {
-        return (byte[]) redis.eval(READ, List.of(changes(), pending()), List.of(name(key)), Repeat.READ);
+    /** Runs calls of {@link #readCall} for any partitions. A key without a pending change has the value null. */
+    static List<List<byte[]>> read(RedisConnection redis, List<ScriptBatch.Call> calls) {
+        return run(redis, READ, calls, Repeat.READ).stream()
+                .map(reply -> ((List<?>) reply)
+                        .stream()
+                                .map(found -> found instanceof byte[] value ? value : null)
+                                .toList())
+                .toList();
+    }
+
+    /** A single call shares its round trip with those of other threads. */
+    private static List<Object> run(RedisConnection redis, Script script, List<ScriptBatch.Call> calls, Repeat repeat) {
+        return calls.size() == 1
+                ? List.of(redis.eval(
+                        script, calls.getFirst().keys(), calls.getFirst().args(), repeat))
+                : ScriptBatch.run(redis, script, calls, repeat);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.redtier.runtime.WarmUp;
 import io.redtier.runtime.WarmUpKeys;
 import io.redtier.runtime.async.AsyncOperations;
 import io.redtier.runtime.proxy.ProxyCache;
+import io.redtier.runtime.redis.BatchLimits;
 import io.redtier.runtime.writebehind.PendingWrites.Site;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +94,19 @@ public final class WriteBehindCache<T> implements Cache<T> {
 
     /** Returns the change of a key that waits to be written; null if there is none, or it is of another type. */
     public Lookup<T> pending(String key) {
-        byte[] waiting = waiting(sites(), key);
+        return checked(waiting(sites(), key));
+    }
+
+    /**
+     * Returns {@link #pending(String)} for the keys of one call, which share round trips. The function is not thread-safe.
+     *
+     * @param bytes how much to read ahead at most
+     */
+    public Function<String, Lookup<T>> pending(Collection<String> keys, int bytes) {
+        return waiting(sites(), keys, bytes).andThen(this::checked);
+    }
+
+    private Lookup<T> checked(byte[] waiting) {
         try {
             return waiting == null ? null : new Lookup<>(pendingWrites.readChecked(waiting), Lookup.Source.HIT);
         } catch (IOException e) {
@@ -103,20 +117,24 @@ public final class WriteBehindCache<T> implements Cache<T> {
 
     /** The pending change of a key; null if there is none or Redis does not answer. */
     byte[] waiting(List<Site> sites, String key) {
+        return waiting(sites, List.of(), 0).apply(key);
+    }
+
+    private Function<String, byte[]> waiting(List<Site> sites, Collection<String> keys, int bytes) {
+        List<PendingReads> locations = new ArrayList<>(sites.size());
         for (Site site : sites) {
-            try {
-                byte[] found = site.partitionOf(key).read(key);
-                if (found != null && !pendingWrites.isOvertaken(site, Partition.numberOf(key))) {
+            locations.add(new PendingReads(
+                    site, keys, bytes / sites.size(), number -> pendingWrites.isOvertaken(site, number)));
+        }
+        return key -> {
+            for (PendingReads location : locations) {
+                byte[] found = location.find(key);
+                if (found != null) {
                     return found;
                 }
-            } catch (RedisUnavailableException e) {
-                LOG.debug(
-                        "cache \"{}\" could not check for a pending change, so it may load a stale value",
-                        pendingWrites.cache(),
-                        e);
             }
-        }
-        return null;
+            return null;
+        };
     }
 
     @Override
@@ -135,12 +153,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
         if (pendingWrites.siteOfNew() == null && pendingWrites.earlierSites().isEmpty()) {
             return values.putAll(all);
         }
-        Map<String, T> others = new LinkedHashMap<>();
-        all.forEach((key, value) -> {
-            if (!isNoted(key, value)) {
-                others.put(key, value);
-            }
-        });
+        Map<String, T> others = noteAll(all);
         return others.isEmpty() || values.putAll(others);
     }
 
@@ -149,15 +162,33 @@ public final class WriteBehindCache<T> implements Cache<T> {
      * change of the key is pending, which would overwrite this one.
      */
     public boolean isNoted(String key, T value) {
+        return noteAll(Collections.singletonMap(key, value)).isEmpty();
+    }
+
+    /** Records changes as {@link #isNoted} does, in batches. Returns those that it has not recorded. */
+    public Map<String, T> noteAll(Map<String, ? extends T> all) {
         Site site = pendingWrites.siteOfNew();
         if (site != null) {
-            pendingWrites.append(site, key, value);
-        } else if (pendingWrites.earlierSites().stream()
-                .noneMatch(earlier -> pendingWrites.replace(earlier, key, value))) {
-            return false;
+            pendingWrites.append(site, all, this::invalidateRecorded);
+            return Map.of();
         }
+        Map<String, T> others = new LinkedHashMap<>(all);
+        for (Site earlier : pendingWrites.earlierSites()) {
+            pendingWrites.replace(earlier, others, keys -> {
+                keys.forEach(others::remove);
+                invalidateRecorded(keys);
+            });
+        }
+        return others;
+    }
+
+    private void invalidateRecorded(List<String> keys) {
         try {
-            values.invalidate(key);
+            if (keys.size() == 1) {
+                values.invalidate(keys.getFirst());
+            } else {
+                values.invalidateAll(keys);
+            }
         } catch (RedisUnavailableException e) {
             // The change is recorded, and its flusher invalidates the cached value again.
             LOG.warn(
@@ -165,7 +196,6 @@ public final class WriteBehindCache<T> implements Cache<T> {
                     pendingWrites.cache(),
                     e.getMessage());
         }
-        return true;
     }
 
     @Override
@@ -223,7 +253,7 @@ public final class WriteBehindCache<T> implements Cache<T> {
         return values.explain(key);
     }
 
-    /** Keys with a pending change are read from it, one by one; the others are loaded from the origin. */
+    /** Keys with a pending change are read from it; the others are loaded from the origin. */
     private BulkCacheLoader<? extends T> allBehind(BulkCacheLoader<? extends T> loader) {
         // Looked up at each load: a warm-up starts before there is a policy.
         return keys -> {
@@ -236,8 +266,9 @@ public final class WriteBehindCache<T> implements Cache<T> {
             throws Exception {
         Map<String, T> found = new HashMap<>();
         Set<String> others = new LinkedHashSet<>();
+        Function<String, byte[]> changes = waiting(sites, keys, BatchLimits.MAX_BYTES);
         for (String key : keys) {
-            Lookup<T> waiting = pendingWrites.serve(waiting(sites, key));
+            Lookup<T> waiting = pendingWrites.serve(changes.apply(key));
             if (waiting == null) {
                 others.add(key);
             } else {

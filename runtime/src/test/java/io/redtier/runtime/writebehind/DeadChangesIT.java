@@ -68,7 +68,7 @@ class DeadChangesIT {
     }
 
     private String append(String key, int value) {
-        partition.append(key, bytes(value), 1000);
+        SingleChanges.append(partition, key, bytes(value));
         return redis.hget(partition.base() + ":pending", key);
     }
 
@@ -214,7 +214,7 @@ class DeadChangesIT {
             }
         }
 
-        assertThat(text(partition.read("current"))).isEqualTo("1");
+        assertThat(text(SingleChanges.read(partition, "current"))).isEqualTo("1");
         assertThat(partition.content()).matches(content -> content.pending() == 1 && content.dead() == 0);
     }
 }

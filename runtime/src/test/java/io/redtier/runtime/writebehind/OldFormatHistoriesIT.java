@@ -92,7 +92,7 @@ class OldFormatHistoriesIT {
                 switch (random.nextInt(4)) {
                     case 0 -> {
                         appended.put(key, act);
-                        partition.append(key, bytes(act), 1000);
+                        SingleChanges.append(partition, key, bytes(act));
                     }
                     case 1, 2 -> flush(random, passed, written, seed);
                     default -> {

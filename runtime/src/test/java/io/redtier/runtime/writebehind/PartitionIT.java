@@ -57,7 +57,7 @@ class PartitionIT {
     }
 
     private void append(String key, String value) {
-        partition.append(key, value.getBytes(StandardCharsets.UTF_8), 1000);
+        SingleChanges.append(partition, key, value.getBytes(StandardCharsets.UTF_8));
     }
 
     private List<Entry> take() {

@@ -39,8 +39,8 @@ class UnsettledChangeIT {
                 WriteBehind<String> changes = redtier.writeBehind("products", String.class);
                 values.get("42", key -> "old");
                 // As a process that dies at once.
-                Partition.of(redis, "catalog:", "products", Partition.numberOf("42"))
-                        .append("42", "\"new\"".getBytes(StandardCharsets.UTF_8), 10);
+                Partition partition = Partition.of(redis, "catalog:", "products", Partition.numberOf("42"));
+                SingleChanges.append(partition, "42", "\"new\"".getBytes(StandardCharsets.UTF_8));
                 assertThat(values.get("42", key -> "never").value()).isEqualTo("old");
                 try (Listening flusher = changes.flushWith(batch -> {})) {
                     eventually("it is written").until(() -> changes.stats().pending(), actual -> actual == 0);

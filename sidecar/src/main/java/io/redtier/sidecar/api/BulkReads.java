@@ -7,6 +7,7 @@ import io.redtier.runtime.cache.bulk.ReadPage;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
+import io.redtier.runtime.writebehind.WriteBehindCache;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -27,8 +28,13 @@ final class BulkReads {
     private final ByteBudget budget;
     private final ValueSizes valueSizes;
 
-    /** @param pending gives the change of a key that waits to be written behind, or null */
-    private record Source(CacheEntry policy, PolicySteps<RawJson> steps, Function<String, Lookup<RawJson>> pending) {}
+    /** @param changes null unless changes are written behind */
+    private record Source(CacheEntry policy, PolicySteps<RawJson> steps, WriteBehindCache<RawJson> changes) {
+        /** Returns what gives the change of a key that waits to be written behind, or null. */
+        Function<String, Lookup<RawJson>> pending(List<String> keys, int bytes) {
+            return changes == null ? key -> null : changes.pending(keys, bytes);
+        }
+    }
 
     private sealed interface Progress {}
 
@@ -55,7 +61,7 @@ final class BulkReads {
         Source source = new Source(
                 policy,
                 handles.steps(call.name()),
-                policy.writeBehind() == null ? key -> null : handles.blockingCache(call.name())::pending);
+                policy.writeBehind() == null ? null : handles.blockingCache(call.name()));
         ValueMemory memory = new ValueMemory(budget, call);
         Future<Answer> answer = bodies.bulk(call)
                 .compose(body -> memory.read(
@@ -69,7 +75,7 @@ final class BulkReads {
     }
 
     private static Progress readPage(Source source, List<String> keys, int bytes) {
-        ReadPage<RawJson> page = new ReadPage<>(keys, bytes, source.pending());
+        ReadPage<RawJson> page = new ReadPage<>(keys, bytes, source.pending(keys, bytes));
         source.steps().fill(page);
         List<String> remaining = page.remaining();
         if (page.found().isEmpty() && !remaining.isEmpty()) {
@@ -101,7 +107,7 @@ final class BulkReads {
             valueSizes.check(source.policy(), source.steps(), key, reservedBytes);
             Lookup<RawJson> cached =
                     source.steps().unpacking(UnpackLimit.of(reservedBytes)).lookup(key);
-            return cached == null ? source.pending().apply(key) : cached;
+            return cached == null ? source.pending(List.of(key), 0).apply(key) : cached;
         } catch (RedisUnavailableException e) {
             if (source.policy().onRedisFailure().mode() == CacheEntry.OnRedisFailure.Mode.Fail) {
                 throw e;

@@ -98,13 +98,9 @@ final class BulkWrites {
     }
 
     private static List<String> storeBatch(Put put, List<String> keys, Map<String, RawJson> values) {
-        boolean writesBehind = put.cache().keepsChanges();
-        Map<String, RawJson> cached = new LinkedHashMap<>();
-        for (String key : keys) {
-            if (!writesBehind || !put.cache().isNoted(key, values.get(key))) {
-                cached.put(key, values.get(key));
-            }
-        }
+        Map<String, RawJson> batch = new LinkedHashMap<>();
+        keys.forEach(key -> batch.put(key, values.get(key)));
+        Map<String, RawJson> cached = put.cache().keepsChanges() ? put.cache().noteAll(batch) : batch;
         return cached.isEmpty()
                 ? List.of()
                 : put.steps()
