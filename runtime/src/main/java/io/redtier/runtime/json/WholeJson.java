@@ -31,6 +31,7 @@ public final class WholeJson<T> {
     private final ObjectWriter writerWithZones;
     private final boolean checked;
     private final boolean exact;
+    private final boolean base64;
 
     public WholeJson(ObjectMapper json, JavaType type) {
         this.json = json;
@@ -42,6 +43,7 @@ public final class WholeJson<T> {
         this.exact = JsonShape.of(type)
                 .filter(shape -> shape.fidelity() == JsonShape.Fidelity.EXACT)
                 .isPresent();
+        this.base64 = checked && Base64Json.standsInFor(reader);
     }
 
     /** Returns a writer whose dates are ISO 8601 strings with their zone. */
@@ -95,7 +97,7 @@ public final class WholeJson<T> {
 
     private Optional<String> loss(T value, byte[] written) throws IOException {
         try {
-            return Equivalence.firstDifference(value, reader.readValue(written));
+            return Equivalence.firstDifference(value, parse(written));
         } catch (JsonMappingException e) {
             return Optional.of(JsonFailures.path(e));
         } catch (IllegalArgumentException closedModule) {
@@ -129,7 +131,7 @@ public final class WholeJson<T> {
     /** Returns the value of JSON that is known to have been written for this type. */
     public T readTrusted(byte[] stored) throws IOException {
         try {
-            return reader.readValue(stored);
+            return parse(stored);
         } catch (JsonProcessingException e) {
             if (e.getCause() instanceof OutOfMemoryError shortage) {
                 // It says nothing about the JSON.
@@ -138,6 +140,12 @@ public final class WholeJson<T> {
             // Jackson's message would quote the value.
             throw notOfType(e.getClass().getSimpleName());
         }
+    }
+
+    @SuppressWarnings("unchecked")
+    private T parse(byte[] stored) throws IOException {
+        byte[] binary = base64 ? Base64Json.read(stored) : null;
+        return binary == null ? reader.readValue(stored) : (T) binary;
     }
 
     private IOException notOfType(String reason) {

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +51,38 @@ class WholeJsonTest {
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(() -> of(Row.class).write(new Row(Map.of("id", 7L))))
                 .hasMessageContaining("Row.columns[] changes when it is serialized as JSON");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "''", "'AA=='", "'AAE='", "'+/+/'", "'+/+/' \t\n", " 'AAE='", "'+\\/+/'", "'AAAA AAE='", "[1,2]",
+                        "null",
+                "'AAE'", "'AA'", "'A==='", "'AAAA===='", "'AA==AAAA'", "'-_-_'", "'AAE=", "'", "'AA','AAA'", "'AB=='"
+            })
+    void readsBytesAsJacksonDoes(String text) throws IOException {
+        byte[] stored = text.replace('\'', '"').getBytes(UTF_8);
+        byte[] expected;
+        try {
+            expected = JSON.readValue(stored, byte[].class);
+        } catch (IOException invalid) {
+            assertThatThrownBy(() -> of(byte[].class).readTrusted(stored)).isInstanceOf(IOException.class);
+            return;
+        }
+        assertThat(of(byte[].class).readTrusted(stored)).isEqualTo(expected);
+    }
+
+    @Test
+    void readsBytesInTheNotationOfTheMapper() throws IOException {
+        ObjectMapper hex = new ObjectMapper()
+                .registerModule(new SimpleModule().addDeserializer(byte[].class, new JsonDeserializer<>() {
+                    @Override
+                    public byte[] deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                        return HexFormat.of().parseHex(parser.getText());
+                    }
+                }));
+        assertThat(new WholeJson<byte[]>(hex, hex.constructType(byte[].class)).readTrusted("\"0102\"".getBytes(UTF_8)))
+                .containsExactly(1, 2);
     }
 
     @Test

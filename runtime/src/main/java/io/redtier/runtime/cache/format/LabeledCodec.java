@@ -101,10 +101,13 @@ public final class LabeledCodec implements EntryCodec<LabeledEntry> {
             return fromFields(parts);
         }
         boolean stamped = EntryMetadata.isAtStartOf(head);
-        byte[] json = Compression.unpack(head, stamped ? EntryMetadata.LENGTH : 0, LabeledEntry.MAX_BODY);
-        int end = endOfJson(json);
+        int start = stamped ? EntryMetadata.LENGTH : 0;
+        boolean packed = Compression.isPacked(head, start);
+        byte[] json = packed ? Compression.unpack(head, start, LabeledEntry.MAX_BODY) : head;
+        int from = packed ? 0 : start;
+        int end = Math.max(from, endOfJson(json));
         return new Decoded<>(
-                new LabeledEntry(Form.JSON, label(json, end), Arrays.copyOf(json, end)),
+                new LabeledEntry(Form.JSON, label(json, end), Arrays.copyOfRange(json, from, end)),
                 stamped ? EntryMetadata.read(head) : EntryMetadata.NONE);
     }
 
