@@ -29,7 +29,7 @@ final class BoundedWaits {
     /** Returns whether a load has outlasted {@code maxWait}, so that callers now share a new load instead. */
     boolean giveUp(RunningLoad running, long now, LoadGate.Room room) {
         boolean hasRoom = room == LoadGate.Room.UNLIMITED || (room == LoadGate.Room.FREE && outlasting == null);
-        if (hasRoom && hasOverdueCallerSince(running.startedAt, now)) {
+        if (hasRoom && !waiters.isEmpty() && hasOverdueCallerSince(running.startedAt, now)) {
             outlasting = running.load;
             return true;
         }
@@ -50,7 +50,7 @@ final class BoundedWaits {
 
     /** Returns the waiters that are to load alone. */
     List<Waiter> overdue(long now, LoadGate.Room room) {
-        return room != LoadGate.Room.UNLIMITED
+        return room != LoadGate.Room.UNLIMITED || waiters.isEmpty()
                 ? List.of()
                 : waiters.stream()
                         .takeWhile(waiter -> now - waiter.deadline() >= 0)

@@ -43,7 +43,7 @@ final class KeyLoads {
 
     private static final class Key {
         final MissState state = new MissState();
-        final Map<Waiter, Wait> waits = new HashMap<>();
+        final Map<Waiter, Wait> waits = HashMap.newHashMap(1);
 
         /** The waiters whose loads are {@link Caller#setOptional optional}. */
         final Set<Waiter> optional = new HashSet<>();
@@ -96,7 +96,7 @@ final class KeyLoads {
 
     /** Events that happen together, under the lock. */
     final class Events {
-        private final Map<String, Key> touched = new HashMap<>();
+        private final Map<String, Key> touched = HashMap.newHashMap(1);
         private final List<Runnable> afterUnlock = new ArrayList<>();
         private final StampedeProtection settings = policy.get();
         private long now;
@@ -114,22 +114,26 @@ final class KeyLoads {
             long deadline = caller.waitsSince(now) + settings.maxWait().toNanos();
             Waiter waiter = new Waiter(caller, ++waiterNumber, deadline, polls, bulk, caller.slotIn(gate) != null);
             Wait wait = new Wait(name, waiter, onDelay);
-            key(name).waits.put(waiter, wait);
+            Key key = key(name);
+            key.waits.put(waiter, wait);
             if (caller.isOptional()) {
-                key(name).optional.add(waiter);
+                key.optional.add(waiter);
             }
-            state(name).join(waiter);
+            key.state.join(waiter);
             if (waiter.nested()) {
                 // A queued request could wait for the slot of the loader that waits here.
-                withdraw(key(name));
+                withdraw(key);
             }
             return wait;
         }
 
         void leave(Wait wait, Turn forOthers) {
-            key(wait.name).waits.remove(wait.waiter);
-            key(wait.name).optional.remove(wait.waiter);
-            state(wait.name).leave(wait.waiter, forOthers);
+            if (keys.containsKey(wait.name)) {
+                Key key = key(wait.name);
+                key.waits.remove(wait.waiter);
+                key.optional.remove(wait.waiter);
+                key.state.leave(wait.waiter, forOthers);
+            }
         }
 
         /** @param leaders the waiter of each key; null for a refresh */

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -43,12 +44,12 @@ final class MissState {
     /** How long a load, and a request to Redis, may hold up other callers, in nanoseconds; and whether a load can start now. */
     record Limits(long load, long ask, LoadGate.Room room) {}
 
-    private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private final Set<Waiter> waiters = LinkedHashSet.newLinkedHashSet(1);
 
     // Subsets of the waiters, so that a caller joins thousands of others without a scan.
     private final NavigableSet<Waiter> polling = new TreeSet<>(Waiter.BY_DEADLINE);
-    private final Set<Waiter> withoutRedis = new LinkedHashSet<>();
-    private final Set<Waiter> nested = new LinkedHashSet<>();
+    private final SequencedSet<Waiter> withoutRedis = new LinkedHashSet<>();
+    private final SequencedSet<Waiter> nested = new LinkedHashSet<>();
 
     private final BoundedWaits bounded = new BoundedWaits();
     private LeasePolls polls = new LeasePolls();
@@ -113,7 +114,9 @@ final class MissState {
                 resumed = holder;
                 holder = waiter;
             }
-            Stream.ofNullable(resumed).forEach(polling::add);
+            if (resumed != null) {
+                polling.add(resumed);
+            }
         }
         if (!(answer instanceof LeaseAnswer.Denied)) {
             polling.forEach(other -> effects.add(new Effect.Delay(other)));
@@ -124,7 +127,8 @@ final class MissState {
     void reserve(Waiter waiter) {
         boolean free = running == null
                 && reserver == null
-                && Stream.of(holder, polls.asker()).allMatch(other -> other == null || other.equals(waiter));
+                && (holder == null || holder.equals(waiter))
+                && (polls.asker() == null || polls.asker().equals(waiter));
         if (!waiter.equals(reserver)) {
             leave(waiter, null);
         }
@@ -257,7 +261,7 @@ final class MissState {
     private Waiter leader(long now) {
         if (reserver != null) {
             // The bulk read may be waiting for the slot of this very loader.
-            return nested.stream().findFirst().orElse(null);
+            return nested.isEmpty() ? null : nested.getFirst();
         }
         if (holder != null) {
             return holder;
@@ -268,7 +272,7 @@ final class MissState {
                 return first;
             }
         }
-        return withoutRedis.stream().findFirst().orElse(null);
+        return withoutRedis.isEmpty() ? null : withoutRedis.getFirst();
     }
 
     /** Every waiter gets one answer, and further ones until its deadline. */

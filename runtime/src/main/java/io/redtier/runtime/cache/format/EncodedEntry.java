@@ -14,6 +14,10 @@ public record EncodedEntry<V>(Decoded<V> value, List<byte[]> parts, Duration ttl
 
     /** Returns the number of bytes in the parts of an entry. */
     public static long size(List<byte[]> parts) {
-        return parts.stream().mapToLong(part -> part.length).sum();
+        long size = 0;
+        for (byte[] part : parts) {
+            size += part.length;
+        }
+        return size;
     }
 }

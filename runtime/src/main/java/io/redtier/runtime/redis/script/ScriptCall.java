@@ -7,6 +7,7 @@ import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.Rawable;
 
 /**
  * A call of a script by its hash (EVALSHA). It is encoded when it is sent, since it may be merged before. Immutable.
@@ -81,14 +82,20 @@ public final class ScriptCall extends CommandObject<Object> {
     }
 
     private CommandArguments arguments(Command command, byte[] what) {
-        CommandArguments arguments = new CommandArguments(command).add(what).add(keys.size());
+        CommandArguments arguments =
+                new CommandArguments(command).add(uncopied(what)).add(keys.size());
         for (String key : keys) {
-            arguments.key(key.getBytes(StandardCharsets.UTF_8));
+            arguments.key(uncopied(key.getBytes(StandardCharsets.UTF_8)));
         }
         for (byte[] arg : args) {
-            arguments.add(arg);
+            arguments.add(uncopied(arg));
         }
         return arguments;
+    }
+
+    /** Jedis would copy an array. */
+    private static Rawable uncopied(byte[] bytes) {
+        return () -> bytes;
     }
 
     @Override
