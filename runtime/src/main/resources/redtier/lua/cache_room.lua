@@ -77,9 +77,8 @@ local function cache_write() -- luacheck: ignore 211
   end
   redis.call('DEL', KEYS[1])
   if ARGV[7] then
-    for i = 6, #ARGV, 2 do
-      redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])
-    end
+    -- A Hash has at most 1000 fields, and unpack takes almost 8000 arguments.
+    redis.call('HSET', KEYS[1], unpack(ARGV, 6))
     redis.call('PEXPIRE', KEYS[1], ARGV[2])
   else
     redis.call('SET', KEYS[1], ARGV[6], 'PX', ARGV[2])

@@ -7,9 +7,11 @@ import io.redtier.runtime.redis.health.Failure;
 import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -86,7 +88,12 @@ public final class EntryReads {
 
     /** Reads one entry; its reply is for {@link #entryOrFailure}. */
     static CommandObject<?> command(String key, boolean hash) {
-        return hash ? COMMANDS.hgetAll(ScriptValues.bytes(key)) : COMMANDS.get(ScriptValues.bytes(key));
+        return hash ? allFields(ScriptValues.bytes(key)) : COMMANDS.get(ScriptValues.bytes(key));
+    }
+
+    /** Unlike the map of Jedis, the list costs nothing and keeps the order in which a small Hash was written. */
+    private static CommandObject<List<byte[]>> allFields(byte[] key) {
+        return new CommandObject<>(new CommandArguments(Command.HGETALL).key(key), BuilderFactory.BINARY_LIST);
     }
 
     /** The entry, or a {@link JedisException}. */
@@ -117,7 +124,7 @@ public final class EntryReads {
             if (reply instanceof JedisException refusal) {
                 throw refusal;
             }
-            return hash ? flat((Map<byte[], byte[]>) reply) : single((byte[]) reply);
+            return hash ? (List<byte[]>) reply : single((byte[]) reply);
         });
     }
 
@@ -128,7 +135,7 @@ public final class EntryReads {
     }
 
     private static List<byte[]> read(UnifiedJedis client, byte[] key, boolean hash) {
-        return hash ? flat(client.hgetAll(key)) : single(client.get(key));
+        return hash ? client.executeCommand(allFields(key)) : single(client.get(key));
     }
 
     private static List<byte[]> orNothing(Read read) {
@@ -144,14 +151,5 @@ public final class EntryReads {
 
     private static List<byte[]> single(byte[] value) {
         return value == null ? List.of() : List.of(value);
-    }
-
-    private static List<byte[]> flat(Map<byte[], byte[]> fields) {
-        List<byte[]> flat = new ArrayList<>(2 * fields.size());
-        fields.forEach((field, value) -> {
-            flat.add(field);
-            flat.add(value);
-        });
-        return flat;
     }
 }

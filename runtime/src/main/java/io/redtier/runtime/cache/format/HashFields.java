@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.redtier.runtime.cache.format.ValueCodec.Decoded;
 import io.redtier.runtime.json.JsonCopy;
 import io.redtier.runtime.redis.script.ScriptValues;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,8 +24,8 @@ public final class HashFields {
     public static final byte[] METADATA = ScriptValues.bytes("@redtier");
 
     private static final int MOST = 1_000;
-    /** Bytes of JSON around a name or a value. */
-    private static final int PUNCTUATION = 2;
+    /** Bytes of JSON around a name and its value. */
+    private static final int PUNCTUATION = 4;
 
     private static final byte[] ABSENT = {'-'};
     private static final byte[] PRESENT = {};
@@ -81,28 +81,39 @@ public final class HashFields {
         if (isAbsent(header)) {
             return new Decoded<>(null, EntryMetadata.read(header));
         }
-        // A buffer that grows would need up to three times the size of the object.
-        int capacity = unpacker.expectedBytes();
-        for (byte[] part : parts) {
-            capacity += part.length + PUNCTUATION;
-        }
-        ByteArrayOutputStream object = new ByteArrayOutputStream(capacity);
-        object.write('{');
-        for (int i = 0; i < parts.size(); i += 2) {
+        // All parts first, because a buffer that grows would need up to three times the size of the object.
+        byte[][] plain = new byte[parts.size()][];
+        int size = 1;
+        for (int i = 0; i < plain.length; i += 2) {
             if (!Arrays.equals(parts.get(i), METADATA)) {
-                if (object.size() > 1) {
-                    object.write(',');
-                }
-                object.write('"');
-                object.write(
-                        JsonStringEncoder.getInstance().quoteAsUTF8(new String(parts.get(i), StandardCharsets.UTF_8)));
-                object.write('"');
-                object.write(':');
-                object.write(unpacker.unpack(parts.get(i + 1), 0));
+                plain[i] = escaped(parts.get(i));
+                plain[i + 1] = unpacker.unpack(parts.get(i + 1), 0);
+                size += plain[i].length + LabeledCodec.endOfJson(plain[i + 1]) + PUNCTUATION;
             }
         }
-        object.write('}');
-        return new Decoded<>(object.toByteArray(), EntryMetadata.read(header));
+        ByteBuffer object = ByteBuffer.allocate(Math.max(2, size)).put((byte) '{');
+        for (int i = 0; i < plain.length; i += 2) {
+            if (plain[i] != null) {
+                if (object.position() > 1) {
+                    object.put((byte) ',');
+                }
+                object.put((byte) '"').put(plain[i]).put((byte) '"').put((byte) ':');
+                // Without the label, the object is the JSON that was written, which is cheaper to verify.
+                object.put(plain[i + 1], 0, LabeledCodec.endOfJson(plain[i + 1]));
+            }
+        }
+        return new Decoded<>(object.put((byte) '}').array(), EntryMetadata.read(header));
+    }
+
+    /** Returns the name of a field as the content of a JSON string. */
+    private static byte[] escaped(byte[] name) {
+        for (byte character : name) {
+            // Bytes outside ASCII are negative.
+            if (character < ' ' || character == '"' || character == '\\') {
+                return JsonStringEncoder.getInstance().quoteAsUTF8(new String(name, StandardCharsets.UTF_8));
+            }
+        }
+        return name;
     }
 
     public static boolean isAbsent(byte[] header) {

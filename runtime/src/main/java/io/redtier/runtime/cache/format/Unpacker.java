@@ -57,11 +57,6 @@ public final class Unpacker {
                         ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN).getInt(stored.length - Integer.BYTES));
     }
 
-    /** Returns how many bytes all compressed parts will probably give; 0 without a limit. */
-    int expectedBytes() {
-        return (int) Math.min(declared, Math.max(0, granted));
-    }
-
     /**
      * As {@link Compression#unpack(byte[], int)}.
      *

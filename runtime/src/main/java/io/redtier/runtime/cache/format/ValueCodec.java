@@ -27,6 +27,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
     private final JavaType type;
     private final WholeJson<T> values;
     private final StructureLabel label;
+    private final FieldOrder order;
     private final @Nullable UnpackLimit unpackLimit;
     private volatile byte @Nullable [] labeledField;
 
@@ -35,6 +36,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
         this.type = type;
         this.values = new WholeJson<>(json, type);
         this.label = new StructureLabel(json, type);
+        this.order = new FieldOrder(json, type);
         this.unpackLimit = null;
     }
 
@@ -43,6 +45,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
         this.type = codec.type;
         this.values = codec.values;
         this.label = codec.label;
+        this.order = codec.order;
         this.unpackLimit = unpackLimit;
     }
 
@@ -97,7 +100,7 @@ public final class ValueCodec<T> implements EntryCodec<T> {
             return new Decoded<>(values.read(plain), hasMetadata ? EntryMetadata.read(stored) : EntryMetadata.NONE);
         }
         label.checkFields(parts);
-        Decoded<byte[]> joined = HashFields.join(parts, unpacker);
+        Decoded<byte[]> joined = HashFields.join(order.sort(parts), unpacker);
         return new Decoded<>(joined.value() == null ? null : values.read(joined.value()), joined.metadata());
     }
 

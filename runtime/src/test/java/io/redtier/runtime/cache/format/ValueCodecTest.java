@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,35 @@ class ValueCodecTest {
         assertThatThrownBy(() -> codec.decode(List.of(ScriptValues.bytes("id"), ScriptValues.bytes("\"42\""))))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the stored Hash has no field @redtier");
+    }
+
+    @Test
+    void joinsAHashToTheJsonThatWasWritten() throws IOException {
+        Storage hash = storage(Storage.Format.Hash, null);
+        assertThat(HashFields.join(codec(Product.class).encode(LAMP, STAMP, hash))
+                        .value())
+                .isEqualTo(JSON.writeValueAsBytes(LAMP));
+        for (Map<String, Integer> value :
+                List.of(Map.<String, Integer>of(), Map.of("a\"b", 1, "c\\d", 2, "e\nf", 3, "größe", 4, "", 5))) {
+            assertThat(HashFields.join(codec(Map.class).encode(value, STAMP, hash))
+                            .value())
+                    .isEqualTo(JSON.writeValueAsBytes(value));
+        }
+    }
+
+    @Test
+    void sortsTheFieldsOfAHashUnlessOneIsUnknown() {
+        FieldOrder order = new FieldOrder(JSON, JSON.constructType(Product.class));
+        assertThat(order.sort(parts("note", "1", "@redtier", "2", "id", "3")))
+                .containsExactlyElementsOf(parts("@redtier", "2", "id", "3", "note", "1"));
+        assertThat(order.sort(parts("note", "1", "other", "2", "id", "3")))
+                .containsExactlyElementsOf(parts("note", "1", "other", "2", "id", "3"));
+    }
+
+    private static List<byte[]> parts(String... texts) {
+        return Stream.of(texts)
+                .map(text -> text.getBytes(StandardCharsets.UTF_8))
+                .toList();
     }
 
     @Test
