@@ -1,15 +1,22 @@
--- Removes a value and ends any rebuild, which may have read an older one. Who writes the origin goes on to exclude others,
+-- Removes values and ends their rebuilds, which may have read older ones. Who writes the origin goes on to exclude others,
 -- but does not cache what it writes.
--- KEYS 1 value, 2 lease
--- ARGV 1 channel or "" to tell nobody, 2 message
+-- KEYS the values, then the leases. A caller that is about to replace the values names only their leases.
+-- ARGV 1 number of values, and to tell others: 2 channel, 3... messages
 -- Reply 1
-redis.call('DEL', KEYS[1])
-if redis.call('GETRANGE', KEYS[2], 0, 0) == 'w' then
-  redis.call('SETRANGE', KEYS[2], 1, '0')
-else
-  redis.call('DEL', KEYS[2])
+-- Safe to repeat.
+local values = tonumber(ARGV[1])
+if values > 0 then
+  -- First, as a Redis that is full refuses a script whose first write may need memory.
+  redis.call('DEL', unpack(KEYS, 1, values))
 end
-if ARGV[1] ~= '' then
-  redis.call('PUBLISH', ARGV[1], ARGV[2])
+for i, lease in ipairs(redis.call('MGET', unpack(KEYS, values + 1))) do
+  if lease and string.sub(lease, 1, 1) == 'w' then
+    redis.call('SETRANGE', KEYS[values + i], 1, '0')
+  elseif lease then
+    redis.call('DEL', KEYS[values + i])
+  end
+end
+for i = 3, #ARGV do
+  redis.call('PUBLISH', ARGV[2], ARGV[i])
 end
 return 1

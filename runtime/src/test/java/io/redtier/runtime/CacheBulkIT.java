@@ -110,6 +110,63 @@ class CacheBulkIT {
         }
     }
 
+    @Test
+    void invalidatesManyKeysPerScriptAndEndsTheirLeases() {
+        try (Redtier one = withProducts(REDIS.server(), ASIDE + ", \"nearCache\": {\"ttl\": \"1h\"}");
+                Redtier other = withProducts(REDIS.server(), ASIDE + ", \"nearCache\": {\"ttl\": \"1h\"}");
+                Jedis redis = REDIS.server().connect()) {
+            List<String> keys = numbers(250);
+            Cache<String> reader = other.cache("products", String.class);
+            eventually().until(() -> reader.getAll(keys, this::load).values().stream()
+                    .allMatch(lookup -> lookup.source() == Source.NEAR_HIT));
+            redis.set("catalog:products:{120}:lease", "loader");
+            redis.set("catalog:products:{249}:lease", "w1:writer");
+            Cache<String> writer = one.cache("products", String.class);
+            writer.invalidate("other");
+
+            long before = RoundTrips.scripts(REDIS.server());
+            assertThat(writer.invalidateAll(keys)).isTrue();
+            assertThat(RoundTrips.scripts(REDIS.server()) - before).isLessThan(25);
+            assertThat(redis.keys("catalog:products:{*")).containsExactly("catalog:products:{249}:lease");
+            assertThat(redis.get("catalog:products:{249}:lease")).isEqualTo("w0:writer");
+            redis.del("catalog:products:{249}:lease");
+            eventually().until(() -> reader.getAll(keys, missing -> Map.of()).values().stream()
+                    .allMatch(lookup -> lookup.value() == null));
+        }
+    }
+
+    @Test
+    void discardsUnreadableValuesInOnePipeline() {
+        try (Redtier redtier = withProducts(REDIS.server(), ASIDE);
+                Jedis redis = REDIS.server().connect()) {
+            List<String> keys = numbers(200);
+            keys.forEach(key -> redis.set("catalog:products:{" + key + "}", "{\"of\": \"another type\"}"));
+            long before = socketReads(redis);
+            assertThat(redtier.cache("products", String.class)
+                            .getAll(keys, this::load)
+                            .values())
+                    .allMatch(lookup -> lookup.source() == Source.LOADED);
+            assertThat(socketReads(redis) - before).isLessThan(100);
+        }
+    }
+
+    @Test
+    void writesAHashWithOneCommandAndReadsASmallOneInItsOrder() {
+        try (Redtier redtier = withProducts(REDIS.server(), ASIDE + ", \"storage\": {\"format\": \"Hash\"}");
+                Jedis redis = REDIS.server().connect()) {
+            Cache<RawJson> products = redtier.cache("products", RawJson.class);
+            RawJson lamp = RawJson.parse("{\"name\":\"lamp\",\"z\":1,\"price\":2,\"a\":3,\"stock\":4}");
+            redis.configResetStat();
+            products.put("1", lamp);
+            assertThat(redis.info("commandstats")).containsPattern("cmdstat_hset:calls=[123],");
+            assertThat(products.get("1", key -> null).value()).hasToString(lamp.toString());
+        }
+    }
+
+    private static List<String> numbers(int count) {
+        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+    }
+
     /** How often the server has read from its connections. */
     private static long socketReads(Jedis redis) {
         Matcher reads = Pattern.compile("total_reads_processed:(\\d+)").matcher(redis.info("stats"));

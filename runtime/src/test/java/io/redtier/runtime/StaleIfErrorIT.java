@@ -3,6 +3,7 @@ package io.redtier.runtime;
 import static io.redtier.runtime.testing.Documents.cacheDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.runtime.cache.handle.PolicySteps;
@@ -310,6 +311,28 @@ class StaleIfErrorIT {
                     .containsOnly(new Lookup<>(OLD, Lookup.Source.STALE));
             assertThat(InfoReply.parse(redis.info("stats")).number("total_reads_processed"))
                     .isLessThan(100);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBulkReadRemovesOutdatedValuesInOnePipeline(boolean denied) {
+        Cache<Price> cache = start(STALE);
+        Map<String, Price> all = IntStream.range(0, 500).boxed().collect(Collectors.toMap(i -> "k" + i, i -> OLD));
+        cache.putAll(all);
+        minutes.addAndGet(11);
+        try (Jedis redis = server.connect()) {
+            Throwable thrown = catchThrowable(() -> cache.getAll(all.keySet(), keys -> {
+                redis.configResetStat();
+                if (denied) {
+                    throw new SecurityException();
+                }
+                return Map.of();
+            }));
+            assertThat(thrown instanceof SecurityException).isEqualTo(denied);
+            assertThat(InfoReply.parse(redis.info("stats")).number("total_reads_processed"))
+                    .isLessThan(100);
+            assertThat(redis.keys("catalog:products:{*")).isEmpty();
         }
     }
 

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -229,11 +230,16 @@ public record CacheSnapshot<T>(
 
     /** As {@link #decode}, but also returns a stale value. */
     public Decoded<T> decodeAnyAge(CacheStore store, List<byte[]> parts) {
+        return decodeAnyAge(store, parts, CacheStore::invalidate);
+    }
+
+    /** @param discard deletes an unreadable entry, now or before the caller asks for its lease */
+    public Decoded<T> decodeAnyAge(CacheStore store, List<byte[]> parts, Consumer<CacheStore> discard) {
         try {
             return decodeValid(store, parts);
         } catch (IOException e) {
             LOG.warn("cache \"{}\" discards a stored value: {}", name, e.getMessage());
-            store.invalidate();
+            discard.accept(store);
             return null;
         }
     }

@@ -29,9 +29,9 @@ record InvalidationSender(PolicyStore policies, CacheWorkers workers) implements
         RedisConnection redis = active.redis(policy.cluster());
         String channel = policy.hasNearCache() ? KeySchema.nearChannel(policy.keyPrefix()) : "";
         Function<Target.Key, ScriptBatch.Call> deletion = target -> CacheStore.invalidateCall(
-                KeySchema.cacheKey(policy.keyPrefix(), cache, target.key()),
+                List.of(KeySchema.cacheKey(policy.keyPrefix(), cache, target.key())),
                 channel,
-                InvalidationListener.keyMessage(cache, target.key()));
+                List.of(InvalidationListener.keyMessage(cache, target.key())));
         // After a stall, Redis can run a put that has timed out after the first deletion, but not after the second.
         List<Target.Key> deleted = runEach(redis, CacheStore.INVALIDATE, only(Target.Key.class, targets), deletion);
         List<Target> confirmed = new ArrayList<>(runEach(redis, CacheStore.INVALIDATE, deleted, deletion));

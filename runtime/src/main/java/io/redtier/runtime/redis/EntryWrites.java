@@ -15,7 +15,7 @@ import redis.clients.jedis.params.SetParams;
 /** Writes many cache entries that are Strings in one round trip. Stateless. */
 public final class EntryWrites {
     private static final CommandObjects COMMANDS = new CommandObjects(RedisProtocol.RESP2);
-    private static final Script RELEASE_ALL = Script.load("cache_release_all");
+    private static final Script INVALIDATE = Script.load("cache_invalidate");
 
     private EntryWrites() {}
 
@@ -46,7 +46,7 @@ public final class EntryWrites {
                 .map(entry -> ScriptValues.bytes(entry.leaseKey()))
                 .toList();
         // With its source: an unknown hash would fail in the middle of the pipeline.
-        commands.add(COMMANDS.eval(RELEASE_ALL.source(), leases, List.of()));
+        commands.add(COMMANDS.eval(INVALIDATE.source(), leases, List.of(ScriptValues.bytes(0))));
         for (Entry entry : entries) {
             SetParams ttl = SetParams.setParams().px(entry.ttlMillis());
             commands.add(COMMANDS.set(ScriptValues.bytes(entry.key()), entry.value(), ttl));

@@ -13,7 +13,6 @@ import io.redtier.runtime.cache.StepWrite;
 import io.redtier.runtime.cache.ValueWrite;
 import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.ScriptBatch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -77,7 +76,7 @@ public record BulkChange<T>(CacheSnapshot<T> snapshot, Repeat repeat) {
                 unstorable.add(key);
             }
         });
-        toStore.keySet().removeAll(unstorable);
+        unstorable.forEach(toStore::remove);
         boolean done = delete(unstorable, Change.Kind.PUT);
         List<String> refused = new ArrayList<>();
         BulkWrite write = new BulkWrite(snapshot.redis(), repeat, (key, outcome) -> {
@@ -114,10 +113,8 @@ public record BulkChange<T>(CacheSnapshot<T> snapshot, Repeat repeat) {
     public boolean delete(Collection<String> all, Change.Kind kind) {
         boolean done = true;
         for (List<String> keys : BatchSizer.split(all)) {
-            List<ScriptBatch.Call> calls = keys.stream()
-                    .map(key -> snapshot.store(key).invalidateCall())
-                    .toList();
-            done &= run(kind, keys, () -> ScriptBatch.run(snapshot.redis(), CacheStore.INVALIDATE, calls, repeat));
+            List<CacheStore> entries = keys.stream().map(snapshot::store).toList();
+            done &= run(kind, keys, () -> CacheStore.invalidateAll(entries, repeat));
         }
         return done;
     }

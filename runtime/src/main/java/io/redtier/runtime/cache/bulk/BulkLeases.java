@@ -19,6 +19,7 @@ import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.script.Script;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -79,9 +80,12 @@ final class BulkLeases<T> {
         return byKey;
     }
 
-    /** Deletes the stale value of a key. */
-    void remove(String key) {
-        new LeaseEnd.Remove(load(key)).send();
+    /** Deletes the stale values of some keys. */
+    void remove(List<String> keys) {
+        if (!keys.isEmpty()) {
+            LeaseEnd.Remove.sendAll(
+                    keys.stream().map(key -> new LeaseEnd.Remove(load(key))).toList());
+        }
     }
 
     private LeasedLoad<T> load(String key) {
@@ -111,22 +115,24 @@ final class BulkLeases<T> {
         int millis = snapshot.meters().loaded(loadNanos);
         snapshot.meters().count(Event.BULK_MISS, storable.size() - 1);
         Map<String, EncodedEntry<T>> toStore = new LinkedHashMap<>();
+        List<String> outdated = new ArrayList<>();
         for (String key : storable) {
             EncodedEntry<T> encoded = EntryEncoder.encodeLoaded(
                     snapshot, key, values.apply(key), version, millis, ChronoUnit.FOREVER.getDuration());
             if (encoded != null && holds(key)) {
                 toStore.put(key, encoded);
             } else if (encoded == null ? storeOf(key).reloads() : load(key).removesStale(encoded)) {
-                remove(key);
+                outdated.add(key);
             }
         }
         held.removeAll(toStore.keySet());
         store(toStore);
         toStore.forEach((key, encoded) -> {
             if (!hasStored(key) && load(key).removesStale(encoded)) {
-                remove(key);
+                outdated.add(key);
             }
         });
+        remove(outdated);
     }
 
     private void store(Map<String, EncodedEntry<T>> toStore) {

@@ -26,6 +26,7 @@ import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.load.Turn;
+import io.redtier.runtime.redis.RedisConnection.Repeat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -129,6 +130,7 @@ public final class BulkRead<T> {
         List<String> failed = new ArrayList<>();
         RedisUnavailableException reason = null;
         List<FetchedEntry<T>> fetched = new ArrayList<>();
+        List<CacheStore> unreadable = new ArrayList<>();
         for (int i = 0; i < entries.length; i++) {
             String key = asked.get(i);
             if (entries[i] instanceof RedisUnavailableException e) {
@@ -137,7 +139,7 @@ public final class BulkRead<T> {
                 continue;
             }
             CacheStore store = stores.get(key);
-            Decoded<T> entry = snapshot.decodeAnyAge(store, (List<byte[]>) entries[i]);
+            Decoded<T> entry = snapshot.decodeAnyAge(store, (List<byte[]>) entries[i], unreadable::add);
             if (entry != null && snapshot.isStale(entry.metadata())) {
                 found.put(
                         key, reloads.stale(key).isPaused() ? reloads.stale(key).serve(entry) : null);
@@ -151,6 +153,9 @@ public final class BulkRead<T> {
             }
         }
         FetchedEntry.keepNear(snapshot, fetched);
+        if (!unreadable.isEmpty()) {
+            CacheStore.invalidateAll(unreadable, Repeat.SAFE);
+        }
         if (reason != null) {
             useFallback(failed, reason);
         }

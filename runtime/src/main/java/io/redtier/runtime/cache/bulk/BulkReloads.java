@@ -66,12 +66,10 @@ final class BulkReloads<T> {
 
     /** Reports the loader's exception. */
     void failed(List<String> keys, Throwable failure, BulkLeases<T> leases) {
-        keys.stream().filter(this::contains).forEach(key -> {
-            stale(key).failed(failure);
-            if (stale(key).isAnswer(failure)) {
-                leases.remove(key);
-            }
-        });
+        List<String> reloaded = keys.stream().filter(this::contains).toList();
+        reloaded.forEach(key -> stale(key).failed(failure));
+        leases.remove(
+                reloaded.stream().filter(key -> stale(key).isAnswer(failure)).toList());
     }
 
     /** Reports that the loader has returned the values of these keys. */

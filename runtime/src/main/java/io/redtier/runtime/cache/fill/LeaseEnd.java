@@ -5,6 +5,7 @@ import io.redtier.runtime.cache.CacheStore;
 import io.redtier.runtime.cache.format.EncodedEntry;
 import io.redtier.runtime.invalidation.Target;
 import io.redtier.runtime.redis.AsyncCalls;
+import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.script.ScriptValues;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,27 @@ public sealed interface LeaseEnd {
             return load.store()
                     .eval(calls, CacheStore.STORE, load.store().removeCall(load.owner()))
                     .handle((reply, failure) -> failure == null ? removed(ScriptValues.isOne(reply)) : failed(failure));
+        }
+
+        /** As {@link #send()}, for loads of one cache in one round trip. */
+        public static void sendAll(List<Remove> all) {
+            List<ScriptBatch.Call> calls = all.stream()
+                    .map(one -> one.load.store().removeCall(one.load.owner()))
+                    .toList();
+            LeasedLoad.uninterrupted(() -> {
+                try {
+                    List<Object> replies =
+                            ScriptBatch.run(all.getFirst().load.snapshot().redis(), CacheStore.STORE, calls);
+                    for (int i = 0; i < all.size(); i++) {
+                        all.get(i).removed(ScriptValues.isOne(replies.get(i)));
+                    }
+                } catch (RedisUnavailableException e) {
+                    for (int i = 0; i < all.size(); i++) {
+                        all.get(i).load.store().failed(CacheStore.STORE, calls.get(i), e);
+                        all.get(i).failed(e);
+                    }
+                }
+            });
         }
 
         private boolean removed(boolean leaseHeld) {
