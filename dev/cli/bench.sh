@@ -20,7 +20,11 @@ bench() {
       . "$ROOT/dev/cli/bench-network.sh"
       shift && bench_network "$@"
       ;;
-    api) shift && bench_api "$@" ;;
+    features)
+      # shellcheck source=dev/cli/bench-features.sh
+      . "$ROOT/dev/cli/bench-features.sh"
+      shift && bench_features "$@"
+      ;;
     capacity)
       # shellcheck source=dev/cli/bench-capacity.sh
       . "$ROOT/dev/cli/bench-capacity.sh"
@@ -30,7 +34,6 @@ bench() {
     size) shift && bench_size "$@" ;;
     policies) shift && bench_policies "$@" ;;
     sample-app) shift && bench_sample_app "$@" ;;
-    spring) shift && bench_spring "$@" ;;
     usage) shift && bench_runtime usage.SamplingBenchmark "$@" ;;
     eviction) shift && bench_runtime usage.EvictionBenchmark "$@" ;;
     tls) shift && bench_runtime tls.TlsBenchmark "$@" ;;
@@ -68,21 +71,6 @@ bench_sidecar() {
   trained=(--trained "$STATE/trained-sidecar/sidecar.jar" --trained-java "$(jdk_home)")
   "$(java_program)" -cp "$(echo "$ROOT"/dev/benchmarks/target/redtier-benchmarks-*.jar):$ROOT/dev/benchmarks/target/lib/*" \
     io.redtier.benchmarks.sidecar.SidecarBenchmark --sidecar "$ROOT/sidecar-image/target/sidecar.jar" "${trained[@]}" "${nginx[@]}" "${peers[@]}" "$@"
-}
-
-bench_api() {
-  # shellcheck source=dev/cli/node-packages.sh
-  . "$ROOT/dev/cli/node-packages.sh"
-  ensure_tools
-  ensure_packages bullmq "$ROOT/dev/benchmarks/bullmq/package.json"
-  rm -rf "$ROOT/dev/benchmarks/target/lib"
-  progress "built the benchmarks and the sidecar" build_jars -pl :redtier-benchmarks,sidecar-image -am
-  BENCH=$(mktemp -d "$STATE/bench.XXXXXX")
-  CLUSTER_PID=
-  trap stop_bench EXIT
-  NODE_PATH=$TOOLS/bullmq/node_modules "$(java_program)" \
-    -cp "$ROOT/dev/benchmarks/target/classes:$ROOT/dev/benchmarks/target/lib/*" io.redtier.benchmarks.sidecar.ApiBenchmark \
-    --sidecar "$ROOT/sidecar-image/target/sidecar.jar" --worker "$ROOT/dev/benchmarks/bullmq/worker.cjs" --directory "$BENCH" "$@"
 }
 
 bench_gateway() {
@@ -131,14 +119,6 @@ is_output() {
     "--json "?*) [ -d "$(dirname "$3")" ] || usage_error "$1: --json '$3': no folder $(dirname "$3")" ;;
     *) return 1 ;;
   esac
-}
-
-bench_spring() {
-  ensure_tools
-  rm -rf "$ROOT/dev/benchmarks/target/spring-cache/lib"
-  progress "built the benchmarks and an app with Spring Cache" build_jars -Pspring-cache -pl :redtier-benchmarks-spring-cache -am
-  "$(java_program)" -cp "$ROOT/dev/benchmarks/target/spring-cache/classes:$ROOT/dev/benchmarks/target/spring-cache/lib/*" \
-    io.redtier.benchmarks.annotations.AnnotationsBenchmark "$@"
 }
 
 # The shop, its PostgreSQL and its Redis are processes of this machine, without a cluster.

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>redtier-benchmarks-spring-cache</artifactId>
   <name>Redtier benchmarks: Spring Cache</name>
-  <description>What ./redtier bench sample-app compares the tier with; built by it alone</description>
+  <description>The Spring apps of ./redtier bench sample-app and ./redtier bench features</description>
 
   <dependencyManagement>
     <dependencies>

@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import redis.clients.jedis.RedisClient;
 
-/** Cache hits against a bare GET with the same decoding and against Caffeine, and bulk calls against calls one by one. */
+/** Cache hits against a bare GET with the same decoding and against Caffeine. */
 public final class CacheContests {
     private static final int NEAR_HITS = 100;
     private static final int CONNECTIONS = 64;
@@ -69,9 +69,6 @@ public final class CacheContests {
             if (("recording-" + threads).contains(part)) {
                 new RecordedCalls(redis, effort, report).run(threads);
             }
-        }
-        if ("bulk".contains(part)) {
-            bulk();
         }
         if ("misses".contains(part)) {
             new Misses(redis, report).run();
@@ -145,13 +142,6 @@ public final class CacheContests {
                     .run(effort);
             report.raw(contest);
             report.add("tagged-hit", contest, "Redtier", "Redtier without tags", 0.85);
-        }
-    }
-
-    private void bulk() throws IOException {
-        redis.empty();
-        try (Redtier redtier = Policies.redtier(redis, 1, Map.of())) {
-            new BulkContests(redtier).run("", effort, 15.0, report);
         }
     }
 

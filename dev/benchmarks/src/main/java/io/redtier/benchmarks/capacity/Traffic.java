@@ -1,5 +1,6 @@
 package io.redtier.benchmarks.capacity;
 
+import io.redtier.benchmarks.CpuMeter;
 import io.redtier.benchmarks.Pause;
 import java.io.IOException;
 import java.util.ArrayList;

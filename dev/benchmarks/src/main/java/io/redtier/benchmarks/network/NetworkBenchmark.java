@@ -27,7 +27,7 @@ public final class NetworkBenchmark implements Callable<Integer> {
     @Option(names = "--only-hits", description = "Compares hits from 1 and 400 threads instead.")
     private boolean onlyHits;
 
-    @Option(names = "--only-calls", description = "Compares hits, locks and bulk calls from one thread instead.")
+    @Option(names = "--only-calls", description = "Compares hits and locks from one thread instead.")
     private boolean onlyCalls;
 
     @Option(names = "--json")
@@ -72,7 +72,7 @@ public final class NetworkBenchmark implements Callable<Integer> {
             if (onlyHits) {
                 HitContests.run(report, redis, baselineLibraries(), smoke ? effort : null, true);
             } else if (onlyCalls) {
-                CallContests.run(report, redis, baselineLibraries(), smoke ? effort : null, directory);
+                CallContests.run(report, redis, baselineLibraries(), smoke ? effort : null);
             } else {
                 compareAll(report, figures, effort, redis);
             }

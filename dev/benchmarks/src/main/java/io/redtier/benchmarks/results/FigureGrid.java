@@ -1,6 +1,7 @@
 package io.redtier.benchmarks.results;
 
 import io.redtier.benchmarks.figures.Figure;
+import io.redtier.benchmarks.figures.Ranking;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * @param column the column of a figure, with such references
  */
 record FigureGrid(String benchmark, String title, String names, String row, String column) {
+    private static final String FEATURES = "features";
+
     private static final List<FigureGrid> ALL = List.of(
             new FigureGrid("capacity", "call", "(.+ rate): (.+)", "$1", "$2"),
             new FigureGrid("capacity", "check", "check (.+): (.+)", "$1", "$2"),
@@ -27,9 +30,7 @@ record FigureGrid(String benchmark, String title, String names, String row, Stri
             new FigureGrid(
                     "fleet", "busy instances", "(\\d+) busy instances: (\\w+), (.+?)(, baseline)?", "$3", "$1, $2$4"),
             new FigureGrid("fleet", "figure", "(\\d+ instances): (.+?)(, baseline)?", "$2", "$1$3"),
-            new FigureGrid(
-                    "spring", "time / Spring Data Redis", "plain .+ Redis: (.+) (on loopback|across .+)", "$1", "$2"),
-            new FigureGrid("spring", "sync = true", "@Cacheable, (.+), (threads: \\d+)", "$1", "$2"),
+            new FigureGrid(FEATURES, "call / peer", "(.+): (.+)", "$1", "$2"),
             new FigureGrid(
                     "reaction", "reaction", "(.+), (median|slowest|CPU time of the operator)( of \\d+)?", "$1", "$2"),
             new FigureGrid("idle", "process", "(share of a core per node): (.+)", "$2", "$1"),
@@ -41,7 +42,7 @@ record FigureGrid(String benchmark, String title, String names, String row, Stri
 
     /** Returns the grids of a benchmark's figures, followed by a plain table of the other figures. */
     static String tables(String benchmark, List<Figure> figures) {
-        List<Figure> others = new ArrayList<>(figures);
+        List<Figure> others = new ArrayList<>(benchmark.equals(FEATURES) ? Ranking.worstFirst(figures) : figures);
         others.removeIf(figure -> figure.name().endsWith(DERIVED) && figure.goal() == null);
         List<String> tables = new ArrayList<>();
         for (FigureGrid grid : ALL) {

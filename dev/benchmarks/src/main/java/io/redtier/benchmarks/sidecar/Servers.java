@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The programs that are compared, each a process of its own on a free loopback port. To be closed. */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     /** Start of cached paths that nginx limits nobody on. */
     static final String UNLIMITED = "/near/unlimited-";
 
@@ -32,7 +32,7 @@ final class Servers implements AutoCloseable {
      * @param folder  for their files
      * @param sidecar the sidecar's jar
      */
-    Servers(Path folder, Path sidecar) {
+    public Servers(Path folder, Path sidecar) {
         this(folder, sidecar, Path.of(System.getProperty("java.home")));
     }
 
@@ -45,7 +45,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** @param pid of the process */
-    record Server(int port, long pid) {}
+    public record Server(int port, long pid) {}
 
     Server origin() throws IOException {
         int port = Processes.freePort();
@@ -67,12 +67,12 @@ final class Servers implements AutoCloseable {
         return sidecar(name, app, document, sidecar, Map.of());
     }
 
-    Path jar() {
+    public Path jar() {
         return sidecar;
     }
 
     /** Starts the sidecar of any jar, with more variables. Another jar than {@link #jar} runs on the benchmark's Java. */
-    Server sidecar(String name, Server app, PolicyDocument document, Path sidecar, Map<String, String> more)
+    public Server sidecar(String name, Server app, PolicyDocument document, Path sidecar, Map<String, String> more)
             throws IOException {
         Path home = sidecar.equals(this.sidecar) ? javaHome : Path.of(System.getProperty("java.home"));
         return sidecar(name, app, document, sidecar, home, more);
@@ -122,7 +122,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** Replaces the policy document of sidecars, and waits until they use it and are connected to its Redis. */
-    void apply(Collection<String> names, PolicyDocument document) throws IOException {
+    public void apply(Collection<String> names, PolicyDocument document) throws IOException {
         for (String name : names) {
             Path next = Files.write(folder.resolve(name).resolve("next"), PolicyDocuments.write(document));
             Files.move(next, next.resolveSibling("policies.json"), StandardCopyOption.ATOMIC_MOVE);
@@ -151,9 +151,9 @@ final class Servers implements AutoCloseable {
 
     /**
      * With a cache for {@code /cached/} and {@code /near/}, and limits for each user that are never reached but for {@link
-     * #UNLIMITED}.
+     * #UNLIMITED}. It also caches {@code /pages/}, without a limit, and sends those with sendfile.
      */
-    Server nginx(String program, Server app) throws IOException {
+    public Server nginx(String program, Server app) throws IOException {
         int port = Processes.freePort();
         Path home = Files.createDirectories(folder.resolve("nginx"));
         Path conf = home.resolve("nginx.conf");
@@ -189,6 +189,11 @@ final class Servers implements AutoCloseable {
                     }
                     location ~ ^/(cached|near)/ {
                       limit_req zone=users burst=1000000 nodelay;
+                      proxy_pass http://app;
+                      proxy_cache pages;
+                    }
+                    location /pages/ {
+                      sendfile on;
                       proxy_pass http://app;
                       proxy_cache pages;
                     }

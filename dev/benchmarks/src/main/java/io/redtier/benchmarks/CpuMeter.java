@@ -1,4 +1,4 @@
-package io.redtier.benchmarks.capacity;
+package io.redtier.benchmarks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,23 +14,27 @@ import java.util.stream.Stream;
  * Measures the CPU usage of processes, without their JIT compilers. It reads the nanoseconds of Linux's scheduler,
  * because clock ticks are too coarse for a turn of one second.
  */
-final class CpuMeter {
+public final class CpuMeter {
     private final List<Long> pids;
     private final Map<Path, Long> before;
     private final long start;
 
-    CpuMeter(List<Long> pids) {
+    public CpuMeter(List<Long> pids) {
         this.pids = pids;
         before = nanosByThread();
         start = System.nanoTime();
     }
 
     /** Returns the mean usage since this meter was created. */
-    double cores() {
-        long used = nanosByThread().entrySet().stream()
+    public double cores() {
+        return (double) nanos() / (System.nanoTime() - start);
+    }
+
+    /** Returns the CPU time since this meter was created. */
+    public long nanos() {
+        return nanosByThread().entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
                 .sum();
-        return (double) used / (System.nanoTime() - start);
     }
 
     private Map<Path, Long> nanosByThread() {
