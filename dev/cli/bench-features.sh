@@ -15,9 +15,10 @@ bench_features() {
           || usage_error "bench features: --only '${2:-}'; use library, spring, quarkus, proxy, node, python or plugin"
         ;;
       --seed) [[ ${2:-} =~ ^[0-9]{1,18}$ ]] || usage_error "bench features: --seed needs a whole number of at most 18 digits" ;;
+      --warm-up) [[ ${2:-} =~ ^[1-9][0-9]?$ ]] || usage_error "bench features: --warm-up needs a factor from 1 to 99" ;;
       *)
         is_output "bench features" "$1" "${2:-}" \
-          || usage_error "bench features: '$1'; use --only INTERFACE, --seed N, --prepare, --prepared, --json FILE or --record"
+          || usage_error "bench features: '$1'; use --only INTERFACE, --seed N, --warm-up FACTOR, --prepare, --prepared, --json FILE or --record"
         ;;
     esac
     options+=("$1" "$2")

@@ -8,7 +8,7 @@ import {add, amount, products, serve} from './rows.mjs';
 // Only require() searches NODE_PATH.
 const load = createRequire(import.meta.url);
 const Redis = load('ioredis');
-const {Queue} = load('bullmq');
+const {Queue, Worker} = load('bullmq');
 
 const connection = {host: '127.0.0.1', port: Number(process.env.BENCH_REDIS_PORT)};
 const redis = new Redis(connection);
@@ -110,5 +110,26 @@ for (const size of [1, 1000]) {
   add(`addAll, ${amount(size, 'job')} / BullMQ`, () => ours, () => theirs);
   add(`cancel ${cancelled} of ${amount(size, 'job')} / BullMQ`, cancel(ours, id => queue.cancel(id)), cancel(theirs, id => bullMq.remove(id)));
 }
+
+const JOBS = 100;
+let left, finish;
+const ran = () => { if (--left === 0) finish(); };
+
+/** @type {(addAll: (payloads: unknown[]) => Promise<unknown>) => Promise<unknown>} */
+function addAndRun(addAll) {
+  left = JOBS;
+  return Promise.all([new Promise(resolve => { finish = resolve; }), addAll(products.slice(0, JOBS))]);
+}
+
+const runs = redtier.queue('runs');
+const worker = redtier.worker();
+worker.handles('runs', ran);
+worker.run();
+const bullMqRuns = new Queue('runs', {connection});
+new Worker('runs', async () => {}, {connection, concurrency: 5}).on('completed', ran);
+add(`add and run ${JOBS} jobs / BullMQ`, () => async () => {
+  await addAndRun(payloads => runs.addAll(payloads.map(payload => ({payload}))));
+  while ((await runs.stats()).running > 0);
+}, () => () => addAndRun(payloads => bullMqRuns.addBulk(payloads.map(data => ({name: 'mail', data})))));
 
 await serve();

@@ -1,6 +1,7 @@
 package io.redtier.benchmarks.features;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The goal of a row.
@@ -26,4 +27,8 @@ record Aim(String row, String cost, double goal, int warmUpSeconds) {
             new Aim("node: getAll, hits, 100 keys / ioredis", CPU, 4, 4),
             new Aim("node: hit, 1 record / ioredis", CPU, 3, 8),
             new Aim("plugin: check, 1 file / --help", CPU, 2.5, 0));
+
+    static Optional<Aim> of(String row) {
+        return ALL.stream().filter(aim -> aim.row.equals(row)).findFirst();
+    }
 }

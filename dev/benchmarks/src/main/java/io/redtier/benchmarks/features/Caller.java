@@ -22,6 +22,7 @@ final class Caller implements AutoCloseable {
     private final BufferedReader answers;
     private final BufferedWriter requests;
     private final List<String> rows;
+    private String task = "its start";
 
     Caller(List<String> command, Map<String, String> environment, Path log) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
@@ -43,6 +44,7 @@ final class Caller implements AutoCloseable {
     }
 
     void prepare(int side, int count) throws IOException {
+        task = (side % 2 == 0 ? "Redtier" : "the peer") + "'s side of " + rows.get(side / 2);
         request(side + " " + count);
     }
 
@@ -72,7 +74,7 @@ final class Caller implements AutoCloseable {
             }
             output.append(line).append('\n');
         }
-        throw new IOException("the caller has exited:\n" + output + Files.readString(log));
+        throw new IOException("the caller has exited in " + task + ":\n" + output + Files.readString(log));
     }
 
     @Override

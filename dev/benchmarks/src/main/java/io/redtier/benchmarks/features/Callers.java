@@ -4,7 +4,6 @@ import io.redtier.benchmarks.Processes;
 import io.redtier.benchmarks.RedisProcess;
 import io.redtier.benchmarks.sidecar.Servers;
 import io.redtier.benchmarks.sidecar.Servers.Server;
-import io.redtier.runtime.declared.DeclaredPolicies;
 import io.redtier.runtime.document.PolicyDocument;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +26,9 @@ final class Callers implements AutoCloseable {
         python,
         plugin
     }
+
+    /** Compiles a method after a fifth of the usual number of calls, which shortens the warm-up. */
+    private static final String EARLY_JIT = "-XX:CompileThresholdScaling=0.2";
 
     private record Pod(Server sidecar, Server nginx) {}
 
@@ -101,7 +103,7 @@ final class Callers implements AutoCloseable {
     }
 
     private List<String> java(String... arguments) {
-        List<String> command = new ArrayList<>(Processes.java("-XX:+UseSerialGC", "-Xms512m", "-Xmx512m"));
+        List<String> command = new ArrayList<>(Processes.java(EARLY_JIT, "-XX:+UseSerialGC", "-Xms512m", "-Xmx512m"));
         command.add("-D" + Inputs.SEED_PROPERTY + "=" + inputs.seed());
         FeaturePolicies.of(redis).forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of(arguments));
@@ -114,13 +116,14 @@ final class Callers implements AutoCloseable {
             int port = Processes.freePort();
             Server app = new Server(
                     port, processes.start("app", port, environment, List.of("node", scripts + "/app.mjs", "" + port)));
-            PolicyDocument document = DeclaredPolicies.of(FeaturePolicies.ofSidecar(redis))
-                    .orElseThrow()
-                    .document()
-                    .withGeneration(1);
+            PolicyDocument document = FeaturePolicies.ofSidecar(redis);
             int api = Processes.freePort();
-            Server sidecar =
-                    servers.sidecar("sidecar", app, document, servers.jar(), Map.of("REDTIER_API_PORT", "" + api));
+            environment.put("REDTIER_JOB_PORT", "" + Processes.freePort());
+            environment.put("REDTIER_JOB_TOKEN", "a-token-for-the-benchmark");
+            Map<String, String> settings = new HashMap<>(environment);
+            settings.putAll(
+                    Map.of("REDTIER_API_PORT", "" + api, "REDTIER_JOB_QUEUES", "runs", "JAVA_TOOL_OPTIONS", EARLY_JIT));
+            Server sidecar = servers.sidecar("sidecar", app, document, servers.jar(), settings);
             servers.apply(List.of("sidecar"), document);
             pod = new Pod(sidecar, servers.nginx(nginx, app));
             environment.put("REDTIER_API_URL", "http://127.0.0.1:" + api);

@@ -1,6 +1,11 @@
 package io.redtier.benchmarks.features;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.redtier.benchmarks.RedisProcess;
+import io.redtier.runtime.declared.DeclaredPolicies;
+import io.redtier.runtime.document.PolicyDocument;
+import io.redtier.runtime.document.PolicyDocuments;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -36,7 +41,7 @@ final class FeaturePolicies {
 
     private static final String SIDECAR = """
             caches.responses.ttl=1h
-            caches.responses.http.paths=/pages/**
+            queues.runs.workers=5
             limits.requests.algorithm=fixed-window
             limits.requests.rate.limit=1000000
             limits.requests.rate.window=1h
@@ -50,8 +55,14 @@ final class FeaturePolicies {
         return properties(redis, COMMON + JAVA);
     }
 
-    static Map<String, String> ofSidecar(RedisProcess redis) {
-        return properties(redis, COMMON + SIDECAR);
+    /** Adds the paths of the cached responses, which no property can set. */
+    static PolicyDocument ofSidecar(RedisProcess redis) throws IOException {
+        PolicyDocument declared = DeclaredPolicies.of(properties(redis, COMMON + SIDECAR))
+                .orElseThrow()
+                .document();
+        JsonNode tree = PlainJedis.JSON.readTree(PolicyDocuments.write(declared));
+        tree.withObject("/caches/responses/http").putArray("paths").add("/pages/**");
+        return PolicyDocuments.read(PlainJedis.JSON.writeValueAsBytes(tree)).withGeneration(1);
     }
 
     private static Map<String, String> properties(RedisProcess redis, String lines) {

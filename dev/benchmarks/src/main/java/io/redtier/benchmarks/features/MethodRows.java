@@ -8,6 +8,7 @@ import java.util.function.IntConsumer;
 
 /** The rows of annotated methods, which Spring and Quarkus have in common. */
 public final class MethodRows {
+    private static final String COMMANDS = "total_commands_processed";
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     private MethodRows() {}
@@ -22,6 +23,14 @@ public final class MethodRows {
     public static void addCached(Rows rows, String input, IntConsumer ours, IntConsumer theirs) {
         rows.add("hit, " + input, cached(ours, true), cached(theirs, true));
         rows.add("miss, " + input, cached(ours, false), cached(theirs, false));
+    }
+
+    /**
+     * Adds only a miss, and does not require a hit before it. Emptying Redis removes the record of invalidated tags, and
+     * an instance that notices this loads its tagged values again.
+     */
+    public static void addTagged(Rows rows, String input, IntConsumer ours, IntConsumer theirs) {
+        rows.add("miss, " + input, _ -> i -> call(ours, i, 1), cached(theirs, false));
     }
 
     /** Adds a {@code @Locked} and a {@code @RateLimited} method. */
@@ -45,9 +54,10 @@ public final class MethodRows {
 
     private static Side guarded(IntConsumer method, PlainJedis peer) {
         return _ -> {
-            // An annotation that has no effect would leave Redis empty.
+            // An annotation that has no effect would send no command, and only the first INFO would count.
+            long before = Turns.statistic(peer.jedis, COMMANDS);
             call(method, 0, 1);
-            require(peer.jedis.dbSize() > 0);
+            require(Turns.statistic(peer.jedis, COMMANDS) > before + 1);
             return i -> call(method, i + 1, 1);
         };
     }

@@ -4,7 +4,6 @@ import static io.redtier.benchmarks.features.Rows.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,9 +22,7 @@ import redis.clients.jedis.params.XAddParams;
 
 /** What a user would write with Jedis and Jackson, on one connection. */
 final class PlainJedis {
-    static final ObjectMapper JSON = new ObjectMapper()
-            .registerModule(new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+    static final ObjectMapper JSON = new ObjectMapper().registerModule(new JavaTimeModule());
     static final int TTL_SECONDS = 3600;
     private static final SetParams TTL = SetParams.setParams().ex(TTL_SECONDS);
 

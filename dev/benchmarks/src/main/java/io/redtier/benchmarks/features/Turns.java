@@ -5,14 +5,13 @@ import io.redtier.benchmarks.RedisProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import redis.clients.jedis.Jedis;
 
 /** Measures the rows of a caller, whose two sides take turns on an empty Redis. */
 final class Turns implements AutoCloseable {
-    private static final double TURN_NANOS = 20e6;
+    private static final double TURN_NANOS = 30e6;
     private static final int MAX_GROWTH = 8;
 
     /** The cost of one call, with times in microseconds. */
@@ -23,6 +22,7 @@ final class Turns implements AutoCloseable {
     private final Jedis control;
     private final List<List<Long>> counted;
     private final int[] counts;
+    private final List<List<Cost>> costs = new ArrayList<>();
 
     /** {@code ours} and {@code theirs} are the processes whose CPU time counts, besides programs that the caller runs. */
     Turns(Caller caller, RedisProcess redis, List<Long> ours, List<Long> theirs) {
@@ -31,25 +31,32 @@ final class Turns implements AutoCloseable {
         control = redis.connect();
         counted = List.of(ours, theirs);
         counts = new int[2 * caller.rows().size()];
-        Arrays.fill(counts, 1);
+        for (int side = 0; side < counts.length; side++) {
+            counts[side] = 1;
+            costs.add(new ArrayList<>());
+        }
     }
 
-    /** Gives Redtier two of three turns, because it has more code to compile. */
+    /** Gives Redtier more turns if it has a sidecar, whose code also needs compiling. */
     void warmUp(int row, Duration time) throws IOException {
+        int period = counted.getFirst().equals(counted.getLast()) ? 2 : 8;
         long start = System.nanoTime();
         for (int i = 0; System.nanoTime() - start < time.toNanos(); i++) {
-            turn(2 * row + i % 3 % 2);
+            turn(2 * row + (i % period == 1 ? 1 : 0));
+        }
+    }
+
+    /** Gives each side of a row one measured turn. The side that begins alternates. */
+    void measure(int row) throws IOException {
+        int first = costs.get(2 * row).size() % 2;
+        for (int side : List.of(2 * row + first, 2 * row + 1 - first)) {
+            costs.get(side).add(turn(side));
         }
     }
 
     /** Returns the median costs of Redtier and of the peer. */
-    List<Cost> measure(int row, int rounds) throws IOException {
-        List<List<Cost>> costs = List.of(new ArrayList<>(), new ArrayList<>());
-        for (int i = 0; i < 2 * rounds; i++) {
-            int side = (i + i / 2) % 2;
-            costs.get(side).add(turn(2 * row + side));
-        }
-        return costs.stream()
+    List<Cost> medians(int row) {
+        return costs.subList(2 * row, 2 * row + 2).stream()
                 .map(all ->
                         new Cost(median(all, Cost::cpu), median(all, Cost::redisCpu), median(all, Cost::roundTrips)))
                 .toList();
@@ -78,7 +85,11 @@ final class Turns implements AutoCloseable {
     }
 
     private long replies() {
-        return Long.parseLong(control.info("stats").replaceFirst("(?s).*\ntotal_writes_processed:(\\d+).*", "$1"));
+        return statistic(control, "total_writes_processed");
+    }
+
+    static long statistic(Jedis redis, String name) {
+        return Long.parseLong(redis.info("stats").replaceFirst("(?s).*\n" + name + ":(\\d+).*", "$1"));
     }
 
     private static double median(List<Cost> costs, ToDoubleFunction<Cost> part) {

@@ -29,7 +29,8 @@ public class QuarkusRows implements QuarkusApplication {
             addCached(rows, amount(size, "record"), id -> shop.catalog(id, value), id -> shop.onRedisCache(id, value));
         }
         Catalog tagged = new Catalog(inputs.products(100));
-        addCached(rows, "100 tagged records", id -> shop.tagged(id, tagged), id -> shop.onRedisCache(id, tagged));
+        MethodRows.addTagged(
+                rows, "100 tagged records", id -> shop.tagged(id, tagged), id -> shop.onRedisCache(id, tagged));
         MethodRows.addGuarded(rows, shop::locked, shop::limited);
         rows.serve();
         return 0;

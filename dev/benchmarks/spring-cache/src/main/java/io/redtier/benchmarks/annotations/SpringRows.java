@@ -68,7 +68,8 @@ public class SpringRows {
         byte[] file = inputs.bytes(500_000);
         addCached(rows, "byte[] of 500 kB", id -> ours.file(id, file), id -> theirs.file(id, file));
         Catalog tagged = new Catalog(inputs.products(100));
-        addCached(rows, "100 tagged records", id -> ours.tagged(id, tagged), id -> theirs.catalog(id, tagged));
+        MethodRows.addTagged(
+                rows, "100 tagged records", id -> ours.tagged(id, tagged), id -> theirs.catalog(id, tagged));
         MethodRows.addGuarded(rows, ours::locked, ours::limited);
         return rows;
     }
@@ -79,8 +80,8 @@ public class SpringRows {
     }
 
     /**
-     * Returns a cache manager that waits for its writes, as Redtier does. A Page, which Jackson cannot read, and a byte
-     * array keep the default Java serialization.
+     * Returns a cache manager that waits for its writes, as Redtier does. A Page keeps the default Java
+     * serialization, because Jackson cannot read it.
      */
     @Bean
     @ConditionalOnProperty(name = "redtier.enabled", havingValue = "false")
@@ -89,6 +90,7 @@ public class SpringRows {
                 RedisCacheConfiguration.defaultCacheConfig().entryTtl(Duration.ofHours(1));
         return RedisCacheManager.builder(RedisCacheWriter.create(connections, writer -> writer.immediateWrites()))
                 .cacheDefaults(defaults)
+                .withCacheConfiguration("files", defaults.serializeValuesWith(SerializationPair.byteArray()))
                 .withCacheConfiguration(
                         "values",
                         defaults.serializeValuesWith(
