@@ -47,7 +47,7 @@ prepare_features_bench() {
     || die "bench features needs redis-py; the reason is above."
   ensure_nginx
   has_gateway nginx || die "bench features needs nginx; the reason is above."
-  rm -rf "$1" "$target/lib" "$target/spring-cache/lib"
+  rm -rf "$1" "${target:?}/lib" "$target/spring-cache/lib"
   progress "built the benchmarks, their apps, the sidecar and the plugin" build_jars -f dev/benchmarks/apps/pom.xml -am \
     -pl :redtier-benchmarks-spring-cache,:redtier-benchmarks-quarkus-cache,:redtier-sidecar-image,:redtier-kubectl
   progress "trained the sidecar's AOT cache" train_sidecar "$1/sidecar"

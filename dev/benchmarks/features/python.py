@@ -8,8 +8,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from redis import Redis
-from redtier import NewJob, Redtier
+from redis import Redis  # type: ignore[import]
+from redtier import NewJob, Redtier  # type: ignore[import]
 
 # A call returns whether it had the expected outcome. A side fills an empty Redis for a turn of so many calls.
 Call = Callable[[int], object]
@@ -45,10 +45,11 @@ def add_values(size: int) -> None:
     value = products[:size]
     loaded: list[int] = []
 
-    @cache.cached(name="product")
     def load(index: int) -> Any:
         loaded.append(index)
         return value
+
+    cached = cache.cached(name="product")(load)
 
     def put(key: str) -> object:
         return redis.set(key, json.dumps(value), ex=3600)
@@ -58,7 +59,7 @@ def add_values(size: int) -> None:
         side(lambda _: len(json.loads(redis.get("key"))) == size, lambda: put("key")),
     )
     rows[f"miss, {amount(size, 'record')}"] = (
-        side(lambda index: load(index) and loaded.pop() == index),
+        side(lambda index: cached(index) and loaded.pop() == index),
         side(lambda index: redis.get(f"key{index}") is None and put(f"key{index}")),
     )
 
@@ -104,7 +105,7 @@ def add_queue(size: int) -> None:
         pipeline = redis.pipeline(transaction=False)
         for payload in products[:size]:
             pipeline.xadd("jobs", {"payload": json.dumps(payload)})
-        return pipeline.execute()
+        return list(pipeline.execute())
 
     def cancel(add_all: Callable[[], list[Any]], remove: Callable[[Any], object]) -> Side:
         def prepare(count: int) -> Call:
