@@ -12,6 +12,8 @@ createServer({keepAliveTimeout: 600_000}, (request, response) => {
   // A caller recognizes a hit by the repeated number.
   response.setHeader('X-Serial', ++serial);
   if (!query.has('chunks')) return response.end(body);
-  for (let left = Number(query.get('chunks')); left > 0; left--) response.write(body);
+  // response.write() would join the chunks of one tick.
+  response.flushHeaders();
+  response.socket.write(`${body.length.toString(16)}\r\n${body}\r\n`.repeat(Number(query.get('chunks'))));
   response.end();
 }).listen(Number(process.argv[2]), '127.0.0.1');
