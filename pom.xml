@@ -843,6 +843,13 @@
         <module>dev/benchmarks/spring-cache</module>
       </modules>
     </profile>
+    <!-- The Quarkus app of ./redtier bench features. -->
+    <profile>
+      <id>quarkus-cache</id>
+      <modules>
+        <module>dev/benchmarks/quarkus-cache</module>
+      </modules>
+    </profile>
     <!-- ./redtier test builds this extension before the other modules. -->
     <profile>
       <id>test-order</id>

@@ -48,7 +48,7 @@ prepare_features_bench() {
   ensure_nginx
   has_gateway nginx || die "bench features needs nginx; the reason is above."
   rm -rf "$1" "${target:?}/lib" "$target/spring-cache/lib"
-  progress "built the benchmarks, their apps, the sidecar and the plugin" build_jars -f dev/benchmarks/apps/pom.xml -am \
+  progress "built the benchmarks, their apps, the sidecar and the plugin" build_jars -Pspring-cache,quarkus-cache -am \
     -pl :redtier-benchmarks-spring-cache,:redtier-benchmarks-quarkus-cache,:redtier-sidecar-image,:redtier-kubectl
   progress "trained the sidecar's AOT cache" train_sidecar "$1/sidecar"
   mkdir "$1/bin" "$1/spring"
