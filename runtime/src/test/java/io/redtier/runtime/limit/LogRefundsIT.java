@@ -116,7 +116,7 @@ class LogRefundsIT {
         LimitTrial trial = new LimitTrial(seed == 1 ? List.of(log(150)) : List.of(log(150), log(120)), redis, "ann");
         for (int i = 0; i < 3_000; i++) {
             long pause = random.nextInt(300) == 0 ? random.nextInt(900) : random.nextInt(3) * 3;
-            long cost = 1 + random.nextInt(3);
+            long cost = 1L + random.nextInt(3);
             trial.advance(new Step(Act.CHECK, Leap.SOMEWHERE, pause, 0, cost));
             switch (random.nextInt(8)) {
                 case 0, 1, 2 -> trial.giveBack(new Step(Act.REFUND, Leap.SOMEWHERE, random.nextInt(10_000), 0, 0));
@@ -141,7 +141,7 @@ class LogRefundsIT {
             micros += random.nextInt(300) == 0 ? random.nextInt(900_000) : random.nextInt(3) * 2_000;
             counted.removeIf(request -> request.time() + WINDOW_MICROS <= micros);
             byte[] script = random.nextInt(100) < percentOfOldCalls ? old : current;
-            long cost = 1 + random.nextInt(3);
+            long cost = 1L + random.nextInt(3);
             if (!counted.isEmpty() && random.nextInt(4) == 0) {
                 refund(
                         script,
