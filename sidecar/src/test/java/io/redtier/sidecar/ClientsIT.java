@@ -7,6 +7,7 @@ import io.redtier.sidecar.api.ApiLimits;
 import io.redtier.testredis.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,7 +74,7 @@ class ClientsIT {
     private ApiWorld world(int turnsPerHour) throws IOException {
         return new ApiWorld(
                 directory,
-                POLICIES.formatted(turnsPerHour),
+                String.format(Locale.ROOT, POLICIES, turnsPerHour),
                 ApiLimits.DEFAULT,
                 Map.of("REDTIER_API_TOKEN", ApiWorld.TOKEN));
     }

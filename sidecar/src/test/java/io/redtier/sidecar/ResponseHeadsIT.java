@@ -62,7 +62,7 @@ class ResponseHeadsIT {
         HttpResponse<String> notModified = world.get(path, "If-None-Match", ETAG);
         HttpResponse<String> head = world.send("HEAD", path);
 
-        assertThat(bytesFromRedis() - before).isLessThan(2 * Math.min(length, 80_000));
+        assertThat(bytesFromRedis() - before).isLessThan(2L * Math.min(length, 80_000));
         assertThat(notModified.statusCode()).isEqualTo(304);
         assertThat(notModified.headers().firstValue("ETag")).hasValue(ETAG);
         assertThat(head.statusCode()).isEqualTo(200);
