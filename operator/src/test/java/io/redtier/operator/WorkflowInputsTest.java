@@ -65,6 +65,10 @@ class WorkflowInputsTest {
                         "OwnedUpdate.apply",
                         "RedisStatefulSet.update",
                         "SetReplacement.makeRoomFor",
+                        // Runs only while the StatefulSet is missing, and does not change the desired one.
+                        "RedisStatefulSet.create",
+                        "UnboundClaims.deleteBeforeNewSet",
+                        "UnboundClaims.deleteUnchanged",
                         // Reads the operator's own namespace.
                         "ClientNetworkPolicy.desired");
     }
