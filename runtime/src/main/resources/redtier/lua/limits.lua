@@ -255,7 +255,7 @@ for step = 1, 2 * limits do
           end
           call('LSET', key, index, write('>ddd', counted, select(2, entry(index)), 0))
           whole, holes = whole - cost, holes + 1
-          -- Holes are closed among the last 32 entries, or all at once when there are as many as requests to move.
+          -- Holes are closed among the last 32 entries, or all together when there are as many as requests to move.
           local from = 2 * holes > length and 1 or length - index <= 32 and max(1, index)
           while from and from > 1 and select(3, entry(from - 1)) == 0 do
             from = from - 1

@@ -42,7 +42,7 @@ final class LoopLookups {
     }
 
     /**
-     * Looks up a response that is known to be large, for a request that is answered at once.
+     * Looks up a response that is known to be large, for a request that is answered immediately.
      *
      * @param otherwise runs if {@link ResponseStore#find} has to look up the response
      */
