@@ -1,13 +1,11 @@
 package io.redtier.operator.rediscluster.execution;
 
-import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
-import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
-import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -90,28 +88,31 @@ final class PodRemoval {
         if (pod == null || !pod.getMetadata().getResourceVersion().equals(version)) {
             return false;
         }
+        refusals.remove(clusterUid);
+        List<PodDisruptionBudget> budgets = budgetsOf(pod);
+        // Kubernetes evicts no pod that is in two budgets, and a foreign budget may never allow an eviction.
+        if (budgets.size() != 1 || !budgets.getFirst().hasOwnerReferenceFor(clusterUid)) {
+            return delete(namespace, name, version);
+        }
         try {
-            List<PodDisruptionBudget> budgets = budgetsOf(pod);
-            // Kubernetes evicts no pod that is in two budgets, and a foreign budget may never allow an eviction.
-            if (budgets.size() == 1 && budgets.get(0).hasOwnerReferenceFor(clusterUid)) {
-                boolean accepted = requestEviction(pod);
-                if (!accepted) {
+            requestEviction(pod);
+            return true;
+        } catch (KubernetesClientException e) {
+            return switch (EvictionFailure.of(e)) {
+                case POD_CHANGED -> false;
+                case BUDGET -> {
                     refusals.put(
                             clusterUid,
-                            new Refusal(name, budgets.get(0).getMetadata().getName()));
+                            new Refusal(name, budgets.getFirst().getMetadata().getName()));
+                    yield false;
                 }
-                return accepted;
-            }
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HTTP_CONFLICT || e.getCode() == HTTP_NOT_FOUND) {
-                return false;
-            }
-            if (e.getCode() < HTTP_BAD_REQUEST || e.getCode() >= HTTP_INTERNAL_ERROR) {
-                throw e;
-            }
-            LOG.warnf("Cannot evict pod %s/%s, so it is deleted instead: %s", namespace, name, e.getMessage());
+                case FORBIDDEN -> {
+                    LOG.warnf("Cannot evict pod %s/%s, so it is deleted instead: %s", namespace, name, e.getMessage());
+                    yield delete(namespace, name, version);
+                }
+                case UNDECIDED -> throw e;
+            };
         }
-        return delete(namespace, name, version);
     }
 
     private List<PodDisruptionBudget> budgetsOf(Pod pod) {
@@ -135,20 +136,20 @@ final class PodRemoval {
                 .adapt(KubernetesClient.class);
     }
 
-    /** Returns false for status 429. */
-    private boolean requestEviction(Pod pod) {
-        return withoutRetries()
-                .pods()
-                .resource(pod)
-                .evict(new EvictionBuilder()
-                        .withNewMetadata()
-                        .withNamespace(pod.getMetadata().getNamespace())
-                        .withName(pod.getMetadata().getName())
-                        .endMetadata()
-                        .withDeleteOptions(new DeleteOptionsBuilder()
-                                .withNewPreconditions(null, pod.getMetadata().getUid())
-                                .build())
-                        .build());
+    /** The client's own method for evictions hides the cause of a 429. */
+    private void requestEviction(Pod pod) {
+        String namespace = pod.getMetadata().getNamespace();
+        String name = pod.getMetadata().getName();
+        Eviction eviction = new EvictionBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .withDeleteOptions(new DeleteOptionsBuilder()
+                        .withNewPreconditions(null, pod.getMetadata().getUid())
+                        .build())
+                .build();
+        withoutRetries().raw("/api/v1/namespaces/" + namespace + "/pods/" + name + "/eviction", "POST", eviction);
     }
 
     private boolean delete(String namespace, String pod, String resourceVersion) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -40,6 +41,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PodRemovalMockTest {
 
     private static final String POD = "/api/v1/namespaces/shop/pods/shop-1";
+    private static final String BUDGETS = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
+    private static final Status BUDGET_USED_UP = new StatusBuilder()
+            .withCode(429)
+            .withNewDetails()
+            .addNewCause()
+            .withReason("DisruptionBudget")
+            .endCause()
+            .endDetails()
+            .build();
 
     KubernetesMockServer server;
     KubernetesClient client;
@@ -62,9 +72,12 @@ class PodRemovalMockTest {
         own.setMetadata(OwnedMetadata.withOwner(cluster, "shop", Labels.REDIS));
         budgets.addAll(List.of(own, foreignBudget("other-app")));
         server.expect().get().withPath(POD).andReturn(200, pod).always();
+    }
+
+    private void answerList() {
         server.expect()
                 .get()
-                .withPath("/apis/policy/v1/namespaces/shop/poddisruptionbudgets")
+                .withPath(BUDGETS)
                 .andReply(200, request -> new PodDisruptionBudgetListBuilder()
                         .withItems(budgets)
                         .build())
@@ -84,11 +97,16 @@ class PodRemovalMockTest {
                 .build();
     }
 
-    private void answerEviction(int code) {
+    private static Status status(int code, String message) {
+        return new StatusBuilder().withCode(code).withMessage(message).build();
+    }
+
+    private void answerEviction(Status status) {
+        answerList();
         server.expect()
                 .post()
                 .withPath(POD + "/eviction")
-                .andReturn(code, new StatusBuilder().withCode(code).build())
+                .andReturn(status.getCode(), status)
                 .once();
     }
 
@@ -126,17 +144,22 @@ class PodRemovalMockTest {
 
     @ParameterizedTest
     @CsvSource({
-        "201, POST, 1, false",
-        "429, POST, 0, false",
-        "409, POST, 0, false",
-        "404, POST, 0, false",
-        "500, POST, 0, true",
-        "403, POST DELETE, 1, false",
-        "400, POST DELETE, 1, false"
+        "201, evicted, POST, 1, false",
+        "409, another UID, POST, 0, false",
+        "404, no such pod, POST, 0, false",
+        "429, too many requests, POST, 0, true",
+        "429, admission webhook \"guard\" denied the request: later, POST, 0, true",
+        "401, Unauthorized, POST, 0, true",
+        "400, malformed body, POST, 0, true",
+        "408, request timeout, POST, 0, true",
+        "500, admission webhook \"guard\" denied the request: broken, POST, 0, true",
+        "403, cannot create resource pods/eviction, POST DELETE, 1, false",
+        "400, admission webhook \"guard\" denied the request: never, POST DELETE, 1, false",
+        "422, ValidatingAdmissionPolicy 'a' with binding 'b' denied request: never, POST DELETE, 1, false"
     })
-    void onlyAForbiddenEvictionIsFollowedByADeletion(int code, String requests, int done, boolean fails)
+    void onlyAForbiddenEvictionIsFollowedByADeletion(int code, String message, String requests, int done, boolean fails)
             throws InterruptedException {
-        answerEviction(code);
+        answerEviction(status(code, message));
         answerDeletion(200);
 
         PlanExecution.Outcome outcome = restart("7", true);
@@ -144,16 +167,51 @@ class PodRemovalMockTest {
         assertThat(String.join(" ", writes())).isEqualTo(requests);
         assertThat(outcome.done()).hasSize(done);
         assertThat(outcome.failure().isPresent()).isEqualTo(fails);
+        outcome.failure().ifPresent(failure -> assertThat(failure).contains(message));
+        assertThat(execution.refusingBudget("c1", "shop-1")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 401, 403, 404, 429})
+    void aPodStaysWhileItsBudgetsAreUnknown(int code) throws InterruptedException {
+        client.getConfiguration().setRequestRetryBackoffLimit(0);
+        server.expect()
+                .get()
+                .withPath(BUDGETS)
+                .andReturn(code, status(code, "no list"))
+                .always();
+        answerDeletion(200);
+
+        PlanExecution.Outcome outcome = restart("7", true);
+
+        assertThat(writes()).isEmpty();
+        assertThat(outcome.failure()).get().asString().contains("no list");
     }
 
     @Test
-    void aRefusalIsRememberedUntilThePodIsEvicted() {
-        answerEviction(429);
+    void aBudgetThatForbidsTheEvictionIsNotBypassed() throws InterruptedException {
+        answerEviction(new StatusBuilder(status(403, "too many unconfirmed evictions"))
+                .withNewDetails()
+                .withKind("poddisruptionbudget")
+                .endDetails()
+                .build());
+        answerDeletion(200);
+
         restart("7", true);
+
+        assertThat(writes()).containsExactly("POST");
+        assertThat(execution.refusingBudget("c1", "shop-1")).contains("shop");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {201, 429})
+    void aRefusalIsRememberedUntilAnEvictionHasAnotherResult(int code) {
+        answerEviction(BUDGET_USED_UP);
+        assertThat(restart("7", true)).isEqualTo(PlanExecution.Outcome.nothing());
         assertThat(execution.refusingBudget("c1", "shop-1")).contains("shop");
         assertThat(execution.refusingBudget("c1", "shop-0")).isEmpty();
 
-        answerEviction(201);
+        answerEviction(status(code, "another result"));
         restart("7", true);
         assertThat(execution.refusingBudget("c1", "shop-1")).isEmpty();
     }
@@ -165,6 +223,7 @@ class PodRemovalMockTest {
             budgets.clear();
         }
         budgets.add(foreignBudget("shop"));
+        answerList();
         answerDeletion(200);
 
         assertThat(restart("7", true).done()).hasSize(1);
