@@ -121,7 +121,7 @@ final class ApprovalStatus {
         // The first pods may take any time to get their volumes and images.
         boolean starting = ClusterConditions.isForming(before)
                 && found.rollout().rollingUpdate().troubles().isEmpty()
-                && found.plan().problems().stream().noneMatch(ClusterConditions::needsAPerson);
+                && found.plan().problems().stream().noneMatch(DegradedCondition::needsAPerson);
         return Stream.of(
                         found.plan().problems().stream().filter(any -> !starting),
                         found.faults().deletedClaims().stream(),
