@@ -2,7 +2,7 @@ package io.redtier.sidecar.api;
 
 import io.redtier.runtime.RawJson;
 import io.redtier.runtime.cache.BatchSizer;
-import io.redtier.runtime.cache.handle.PolicySteps;
+import io.redtier.runtime.cache.handle.StepChanges;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.writebehind.WriteBehindCache;
 import io.vertx.core.Future;
@@ -30,7 +30,7 @@ final class BulkWrites {
     private final CacheWrites writes;
 
     private record Put(
-            CacheEntry policy, PolicySteps<RawJson> steps, WriteBehindCache<RawJson> cache, WriteOptions options) {}
+            CacheEntry policy, StepChanges<RawJson> changes, WriteBehindCache<RawJson> cache, WriteOptions options) {}
 
     BulkWrites(Handles handles, RequestBodies bodies, ByteBudget workingMemory, CacheWrites writes) {
         this.handles = handles;
@@ -48,7 +48,10 @@ final class BulkWrites {
     private void put(Call call) {
         CacheEntry policy = handles.valueCache(call.name());
         Put put = new Put(
-                policy, handles.steps(call.name()), handles.blockingCache(call.name()), WriteOptions.of(call, policy));
+                policy,
+                handles.steps(call.name()).changes(),
+                handles.blockingCache(call.name()),
+                WriteOptions.of(call, policy));
         call.then(
                 bodies.bulk(call).compose(body -> work(call, body, json -> store(put, BulkBodies.values(json)))),
                 skipped -> call.json(200, new JsonObject().put("skipped", skipped)));
@@ -79,9 +82,9 @@ final class BulkWrites {
         List<String> oversized = new ArrayList<>();
         values.forEach((key, value) -> (size(value) > largest ? oversized : fitting).add(key));
         if (put.policy().writeBehind() == null) {
-            fitting.forEach(key -> put.steps().checkFormat(key, values.get(key)));
+            fitting.forEach(key -> put.changes().checkFormat(key, values.get(key)));
         }
-        put.steps().deleteAllOnce(oversized);
+        put.changes().deleteAllOnce(oversized);
         Set<String> skipped = new HashSet<>(oversized);
         for (List<String> keys : BatchSizer.split(fitting, key -> EXPANSION * size(values.get(key)))) {
             skipped.addAll(storeBatch(put, keys, values));
@@ -103,7 +106,7 @@ final class BulkWrites {
         Map<String, RawJson> cached = put.cache().keepsChanges() ? put.cache().noteAll(batch) : batch;
         return cached.isEmpty()
                 ? List.of()
-                : put.steps()
+                : put.changes()
                         .overwriteAll(
                                 cached, put.options().tags(), put.options().ttl());
     }

@@ -186,13 +186,13 @@ final class CacheWrites {
     private Future<Boolean> putAgain(Call call, Write write) {
         PolicySteps<RawJson> steps = steps(call.name());
         String key = call.key();
-        return call.blocking(() -> steps.overwrite(key, write.value(), write.tags(), write.ttl()));
+        return call.blocking(() -> steps.changes().overwrite(key, write.value(), write.tags(), write.ttl()));
     }
 
     private Future<Void> deletePrevious(Call call) {
         PolicySteps<RawJson> steps = steps(call.name());
         String key = call.key();
-        return call.blocking(() -> steps.deleteOnce(key))
+        return call.blocking(() -> steps.changes().deleteOnce(key))
                 .compose(done -> done ? Future.succeededFuture() : Future.failedFuture(unavailable()));
     }
 

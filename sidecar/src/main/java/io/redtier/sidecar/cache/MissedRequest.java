@@ -1,7 +1,7 @@
 package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.RedisUnavailableException;
-import io.redtier.runtime.cache.handle.PolicySteps;
+import io.redtier.runtime.cache.handle.StepLeases;
 import io.redtier.runtime.load.CacheLoads;
 import io.redtier.runtime.load.Caller;
 import io.redtier.runtime.load.LeaseAnswer;
@@ -197,7 +197,7 @@ final class MissedRequest {
         fillLease = null;
         return unused == null
                 ? Future.succeededFuture()
-                : cacheContext.runBlocking(() -> PolicySteps.releaseUnused(unused.lease()));
+                : cacheContext.runBlocking(() -> StepLeases.releaseUnused(unused.lease()));
     }
 
     /** During a wait, the lease may have expired, the path may have changed, and the response may have been stored. */

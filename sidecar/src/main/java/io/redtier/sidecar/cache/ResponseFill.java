@@ -1,6 +1,6 @@
 package io.redtier.sidecar.cache;
 
-import io.redtier.runtime.cache.handle.PolicySteps;
+import io.redtier.runtime.cache.handle.StepLeases;
 import io.redtier.runtime.load.Fill;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Outcome;
@@ -69,7 +69,7 @@ final class ResponseFill extends Fill<CachedResponse> {
             return cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, loaded.value());
         }
         if (passes) {
-            PolicySteps.releaseUnused(fillLease.lease());
+            StepLeases.releaseUnused(fillLease.lease());
         } else {
             fillLease.lease().release();
         }

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.handle.PolicySteps;
+import io.redtier.runtime.cache.handle.StepLeases;
 import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps.Found;
@@ -263,7 +264,7 @@ public final class ResponseStore {
         return List.copyOf(all);
     }
 
-    /** See {@link PolicySteps.Asked}; the lease is null unless it was granted. */
+    /** See {@link StepLeases.Asked}; the lease is null unless it was granted. */
     record Claimed(FillLease fillLease, LeaseAnswer answer) {}
 
     /**
@@ -277,13 +278,13 @@ public final class ResponseStore {
         // Before the app is asked, so that its response is outdated by whatever changes from now on.
         String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
         if (!exclusive) {
-            return new Claimed(FillLease.of(cache.sharedLease(cacheMatch.key()), pathVersion), null);
+            return new Claimed(FillLease.of(cache.leases().sharedLease(cacheMatch.key()), pathVersion), null);
         }
         // The lookup may have rejected a current response, because it knew only an earlier version.
         boolean replace = cacheMatch.found() != null
                 && (pathVersion.equals(cacheMatch.pathVersion()) || !cacheMatch.hasVersion(pathVersion));
-        PolicySteps.Asked<ResponseCacheEntry> asked =
-                bodyMemoryBudget.unpacking(cache, limited -> limited.ask(cacheMatch.key(), replace));
+        StepLeases.Asked<ResponseCacheEntry> asked =
+                bodyMemoryBudget.unpacking(cache, limited -> limited.leases().ask(cacheMatch.key(), replace));
         return new Claimed(FillLease.of(asked.claim().lease(), pathVersion), asked.answer());
     }
 

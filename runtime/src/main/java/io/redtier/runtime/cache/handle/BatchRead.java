@@ -99,8 +99,7 @@ final class BatchRead<T> {
     static <T> Read<T> complete(CacheSnapshot<T> snapshot, Decoded<T> found) {
         boolean absence = found != null && found.value() == null;
         return new Read<>(
-                absence ? new Found<>(null, Lookup.Source.NEGATIVE_HIT, false) : PolicySteps.found(snapshot, found),
-                true);
+                absence ? new Found<>(null, Lookup.Source.NEGATIVE_HIT, false) : StepRead.found(snapshot, found), true);
     }
 
     /** In a process that limits decompression, the maximum length also applies after decompression. */

@@ -79,6 +79,6 @@ public final class EntryEnds<T> {
                 .put(replacement)
                 .put(last, last.length - (int) after, (int) after)
                 .array();
-        return PolicySteps.found(snapshot, snapshot.decodeOrFail(store, List.of(shortened)));
+        return StepRead.found(snapshot, snapshot.decodeOrFail(store, List.of(shortened)));
     }
 }

@@ -9,43 +9,31 @@ import io.redtier.runtime.cache.CacheMeters;
 import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.CacheSnapshot;
 import io.redtier.runtime.cache.CacheSnapshots;
-import io.redtier.runtime.cache.CacheStore;
 import io.redtier.runtime.cache.CacheWorkers;
 import io.redtier.runtime.cache.Change;
-import io.redtier.runtime.cache.LeaseReply;
 import io.redtier.runtime.cache.SnapshotSource;
 import io.redtier.runtime.cache.StepWrite;
-import io.redtier.runtime.cache.bulk.BulkChange;
 import io.redtier.runtime.cache.bulk.PageRead;
 import io.redtier.runtime.cache.bulk.ReadPage;
-import io.redtier.runtime.cache.fill.ClaimedLease;
-import io.redtier.runtime.cache.fill.KeyFill;
-import io.redtier.runtime.cache.fill.Lease;
-import io.redtier.runtime.cache.fill.LeasedLoad;
 import io.redtier.runtime.cache.fill.Refresher;
-import io.redtier.runtime.cache.format.EntryMetadata;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.format.ValueCodec;
-import io.redtier.runtime.cache.format.ValueCodec.Decoded;
+import io.redtier.runtime.cache.handle.StepRead.Cached;
 import io.redtier.runtime.cache.near.NearCache;
 import io.redtier.runtime.document.CacheEntry.ReadFrom;
 import io.redtier.runtime.entry.EntryScope;
 import io.redtier.runtime.invalidation.PendingSet;
 import io.redtier.runtime.load.CacheLoads;
-import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.policy.InstanceReports;
 import io.redtier.runtime.policy.PolicyStore;
 import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.recording.CacheTap;
 import io.redtier.runtime.redis.KeyLength;
-import io.redtier.runtime.redis.RedisConnection.Repeat;
 import io.redtier.runtime.redis.loop.LoopCalls;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -104,14 +92,17 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     @Override
     public @Nullable Found<T> find(String key) {
         CacheSnapshot<T> snapshot = snapshots.readable();
-        return snapshot == null ? null : find(snapshot, key, snapshot.policy().readFrom());
+        return snapshot == null
+                ? null
+                : StepRead.find(snapshot, key, snapshot.policy().readFrom());
     }
 
     /** As {@link #find}, but a cached absence is found too, with the value null. */
     public @Nullable Found<T> findValueOrAbsence(String key) {
         CacheSnapshot<T> snapshot = snapshots.readable();
-        Cached<T> cached =
-                snapshot == null ? null : read(snapshot, key, snapshot.policy().readFrom());
+        Cached<T> cached = snapshot == null
+                ? null
+                : StepRead.read(snapshot, key, snapshot.policy().readFrom());
         return cached == null
                 ? null
                 : new Found<>(
@@ -123,7 +114,7 @@ public final class PolicySteps<T> implements CacheSteps<T> {
     @Override
     public @Nullable Found<T> findLatest(String key) {
         CacheSnapshot<T> snapshot = snapshots.readable();
-        return snapshot == null ? null : find(snapshot, key, ReadFrom.Primary);
+        return snapshot == null ? null : StepRead.find(snapshot, key, ReadFrom.Primary);
     }
 
     @Override
@@ -194,13 +185,6 @@ public final class PolicySteps<T> implements CacheSteps<T> {
                 : new Found<>(near.hit().value(), Lookup.Source.NEAR_HIT, false);
     }
 
-    private static <T> @Nullable Found<T> find(CacheSnapshot<T> snapshot, String key, ReadFrom from) {
-        Cached<T> cached = read(snapshot, key, from);
-        return cached == null || cached.lookup().value() == null
-                ? null
-                : new Found<>(cached.lookup().value(), cached.lookup().source(), cached.refreshDue());
-    }
-
     @Override
     public void requested(String key) {
         CacheSnapshot<T> snapshot = snapshots.readable();
@@ -223,46 +207,14 @@ public final class PolicySteps<T> implements CacheSteps<T> {
         KeyLength.check("cache", name, key);
         requested(key);
         CacheSnapshot<T> snapshot = snapshots.readable();
-        Cached<T> cached =
-                snapshot == null ? null : read(snapshot, key, snapshot.policy().readFrom());
+        Cached<T> cached = snapshot == null
+                ? null
+                : StepRead.read(snapshot, key, snapshot.policy().readFrom());
         if (cached == null) {
             return null;
         }
         count(cached.lookup().source());
         return cached.lookup();
-    }
-
-    /** What is cached, also that there is no such thing. */
-    private record Cached<T>(Lookup<T> lookup, boolean refreshDue) {}
-
-    private static <T> @Nullable Cached<T> read(CacheSnapshot<T> snapshot, String key, ReadFrom from) {
-        KeyLength.check("cache", snapshot.name(), key);
-        NearCache.Entry<T> near = snapshot.nearEntry(key);
-        if (near != null) {
-            return new Cached<>(near.hit(), false);
-        }
-        CacheStore store = snapshot.store(key);
-        NearCache.Mark mark = snapshot.mark(key);
-        try {
-            Decoded<T> found = snapshot.decode(store, snapshot.read(store, from));
-            if (found == null) {
-                return null;
-            }
-            snapshot.keepNear(key, store, mark, found);
-            return new Cached<>(CacheSnapshot.lookup(found), Refresher.due(snapshot, found.metadata()) != null);
-        } catch (RedisUnavailableException e) {
-            NearCache.Entry<T> stale = snapshot.staleEntry(key);
-            if (stale == null) {
-                throw e;
-            }
-            return new Cached<>(new Lookup<>(stale.hit().value(), Lookup.Source.STALE), false);
-        }
-    }
-
-    static <T> @Nullable Found<T> found(CacheSnapshot<T> snapshot, Decoded<T> found) {
-        return found == null || found.value() == null
-                ? null
-                : new Found<>(found.value(), Lookup.Source.HIT, Refresher.due(snapshot, found.metadata()) != null);
     }
 
     @Override
@@ -299,78 +251,21 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public Claim<T> claim(String key) {
-        return ask(key, false).claim();
+        return leases().ask(key, false).claim();
     }
 
-    /** @param answer what to reply to a {@link io.redtier.runtime.load.Turn.Ask}; null if Redis has a value */
-    public record Asked<V>(Claim<V> claim, LeaseAnswer answer) {}
-
-    /**
-     * As {@link #claim}.
-     *
-     * @param replace whether the caller needs the lease although a value is stored
-     */
-    public Asked<T> ask(String key, boolean replace) {
-        KeyLength.check("cache", name, key);
-        CacheSnapshot<T> snapshot = snapshots.readable();
-        if (snapshot == null) {
-            return new Asked<>(new Claim<>(null, null), new LeaseAnswer.Denied());
-        }
-        LeasedLoad<T> load = LeasedLoad.of(snapshot, key);
-        // No value has the highest generation, so each counts as absent.
-        LeaseReply reply = replace
-                ? load.store()
-                        .takeLease(
-                                load.owner(), snapshot.lease(), snapshot.isExclusive(load.store()), Long.MAX_VALUE, 0)
-                : load.tryAcquire();
-        Decoded<T> found = snapshot.decodeAnyAge(load.store(), reply.parts());
-        if (found != null && snapshot.isStale(found.metadata())) {
-            load = load.reloading(reply.parts());
-            reply = load.tryAcquire();
-            found = snapshot.decode(load.store(), reply.parts());
-        }
-        CacheLease<T> lease = reply.granted()
-                ? new ClaimedLease<>(KeyFill.withoutSlot(snapshot, key, new Lease.Granted<>(load)))
-                : null;
-        return new Asked<>(new Claim<>(found(snapshot, found), lease), reply.answer());
-    }
-
-    /**
-     * Returns a lease that makes no other caller wait; the first load that ends is stored. Null if none can be stored.
-     *
-     * @throws RedisUnavailableException if Redis is
-     */
-    public @Nullable CacheLease<T> sharedLease(String key) {
-        KeyLength.check("cache", name, key);
-        CacheSnapshot<T> snapshot = snapshots.readable();
-        if (snapshot == null) {
-            return null;
-        }
-        LeasedLoad<T> wanted = LeasedLoad.shared(snapshot, key);
-        Lease<T> lease = wanted.joined(wanted.store().joinLease(wanted.owner(), snapshot.lease()));
-        // Not even the first load releases the lease, because the others may still store under it.
-        return lease.isHeld()
-                ? new ClaimedLease<>(KeyFill.withoutSlot(snapshot, key, new Lease.Joined<>(lease.load())))
-                : null;
+    public StepLeases<T> leases() {
+        return new StepLeases<>(name, snapshots, refresher);
     }
 
     @Override
     public @Nullable CacheLease<T> claimRefresh(String key) {
-        KeyLength.check("cache", name, key);
-        CacheSnapshot<T> snapshot = snapshots.readable();
-        KeyFill<T> fill =
-                snapshot == null ? null : refresher.tryBegin(snapshot, key, Refresher.Due.NOW, KeyFill.Runner.CLAIMANT);
-        return fill == null ? null : new ClaimedLease<>(fill);
+        return leases().claimRefresh(key);
     }
 
     /** Returns where a caller of {@link #claim} waits for its turn to load. */
     public CacheLoads loads() {
         return snapshots.origin().loads();
-    }
-
-    /** Releases a lease under which nothing was loaded, so that it does not count as a load. */
-    public static void releaseUnused(CacheLease<?> lease) {
-        ((ClaimedLease<?>) lease).releaseUnused();
     }
 
     /** Returns the stale value that the policy allows instead of a rejected load, or null. */
@@ -400,59 +295,11 @@ public final class PolicySteps<T> implements CacheSteps<T> {
 
     @Override
     public boolean invalidate(String key) {
-        return delete(key, Change.Kind.INVALIDATION);
+        return changes().delete(key, Change.Kind.INVALIDATION);
     }
 
-    /**
-     * Replaces a value, and waits through a switchover. Throws if Redis stays unavailable, and deletes nothing in that case.
-     *
-     * @param ttl null for the policy's TTL
-     * @return false if the policy or the reserve rejects the value, so that only the previous value was deleted
-     * @throws RedisUnavailableException also at {@code maxmemory}, after it has deleted the previous value
-     */
-    public boolean overwrite(String key, T value, List<String> tags, Duration ttl) {
-        return StepWrite.overwrite(snapshots.require().taggedBy((k, v) -> tags).withTtl((k, v) -> ttl), key, value);
-    }
-
-    /** @throws IllegalArgumentException if the cache stores Hashes, and the value does not have that form */
-    public void checkFormat(String key, T value) {
-        CacheSnapshot<T> snapshot = snapshots.readable();
-        if (snapshot == null || !snapshot.isHash()) {
-            return;
-        }
-        try {
-            snapshot.codec().encode(value, EntryMetadata.NONE, snapshot.policy().storage());
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "cache \"" + name + "\" cannot store key \"" + key + "\": " + e.getMessage(), e);
-        }
-    }
-
-    /** As {@link #overwrite} for many valid keys. Returns the keys whose values the policy or the reserve rejects. */
-    public List<String> overwriteAll(Map<String, T> values, List<String> tags, Duration ttl) {
-        CacheSnapshot<T> view = snapshots.require().taggedBy((k, v) -> tags).withTtl((k, v) -> ttl);
-        return new BulkChange<>(view, Repeat.PATIENT).overwriteAll(values);
-    }
-
-    /** As {@link #deleteOnce} for many valid keys, but throws if Redis stays unavailable. */
-    public void deleteAllOnce(List<String> keys) {
-        new BulkChange<>(snapshots.require(), Repeat.PATIENT).delete(keys, Change.Kind.PUT);
-    }
-
-    /** Deletes the value that an oversized value cannot replace. Unlike {@link #invalidate}, it waits through a switchover, and is not completed later. */
-    public boolean deleteOnce(String key) {
-        return delete(key, Change.Kind.PUT);
-    }
-
-    private boolean delete(String key, Change.Kind kind) {
-        KeyLength.check("cache", name, key);
-        CacheSnapshot<T> snapshot = snapshots.current();
-        return snapshot != null
-                && Change.of(snapshot, kind, List.of(key))
-                        .tryRun(
-                                kind == Change.Kind.PUT
-                                        ? snapshot.store(key)::invalidatePatiently
-                                        : snapshot.store(key)::invalidate);
+    public StepChanges<T> changes() {
+        return new StepChanges<>(name, snapshots);
     }
 
     /** Returns whether the primary of a key has recently refused values to keep its reserve. Makes no call to Redis. */
