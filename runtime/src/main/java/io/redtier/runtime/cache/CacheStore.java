@@ -24,7 +24,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.stream.Gatherers;
 
 /**
  * Reads and writes one cache entry in Redis: the value, and the lease to load it. Each method is one round trip.
@@ -65,8 +64,6 @@ public record CacheStore(
     private static final Script UNBLOCK = Script.load("cache_unblock");
     private static final Script RENEW = Script.load("compare_and_expire");
     private static final String NOBODY = "";
-    /** Redis runs a script without interruption, so a larger one would delay other clients. */
-    private static final int ENTRIES_PER_SCRIPT = 100;
 
     /** Returns this entry for a caller that needs the lease to replace a stale value. */
     public CacheStore reloading(List<byte[]> stale) {
@@ -214,31 +211,7 @@ public record CacheStore(
     }
 
     public ScriptBatch.Call invalidateCall() {
-        return invalidateCall(List.of(valueKey), channel, List.of(message));
-    }
-
-    /** Invalidates one or more entries of one cache, in one round trip. */
-    public static void invalidateAll(List<CacheStore> entries, Repeat repeat) {
-        CacheStore first = entries.getFirst();
-        List<ScriptBatch.Call> calls = entries.stream()
-                .gather(Gatherers.windowFixed(first.redis.hasSlots() ? 1 : ENTRIES_PER_SCRIPT))
-                .map(some -> invalidateCall(
-                        some.stream().map(CacheStore::valueKey).toList(),
-                        first.channel,
-                        some.stream().map(CacheStore::message).toList()))
-                .toList();
-        ScriptBatch.run(first.redis, INVALIDATE, calls, repeat);
-    }
-
-    static ScriptBatch.Call invalidateCall(List<String> valueKeys, String channel, List<String> messages) {
-        List<String> keys = new ArrayList<>(valueKeys);
-        valueKeys.forEach(key -> keys.add(KeySchema.leaseKey(key)));
-        List<byte[]> arguments = new ArrayList<>(List.of(bytes(valueKeys.size())));
-        if (!channel.isEmpty()) {
-            arguments.add(bytes(channel));
-            messages.forEach(message -> arguments.add(bytes(message)));
-        }
-        return new ScriptBatch.Call(keys, arguments);
+        return EntryDeletion.invalidateCall(List.of(valueKey), channel, List.of(message));
     }
 
     /**

@@ -28,7 +28,7 @@ record InvalidationSender(PolicyStore policies, CacheWorkers workers) implements
         }
         RedisConnection redis = active.redis(policy.cluster());
         String channel = policy.hasNearCache() ? KeySchema.nearChannel(policy.keyPrefix()) : "";
-        Function<Target.Key, ScriptBatch.Call> deletion = target -> CacheStore.invalidateCall(
+        Function<Target.Key, ScriptBatch.Call> deletion = target -> EntryDeletion.invalidateCall(
                 List.of(KeySchema.cacheKey(policy.keyPrefix(), cache, target.key())),
                 channel,
                 List.of(InvalidationListener.keyMessage(cache, target.key())));

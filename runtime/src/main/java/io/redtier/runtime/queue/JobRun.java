@@ -1,8 +1,6 @@
 package io.redtier.runtime.queue;
 
-import io.redtier.runtime.Job;
 import io.redtier.runtime.JobEvent;
-import io.redtier.runtime.JobLostException;
 import io.redtier.runtime.JobReturnedException;
 import io.redtier.runtime.mask.Masks;
 import io.redtier.runtime.queue.JobErrors.Stop;
@@ -32,16 +30,11 @@ final class JobRun<T> {
     private final Site site;
     private final Claimed claimed;
     private final JobLease lease;
+    private final JobProgress<T> progress;
     private volatile long started;
     private long handlerNanos;
     /** Null if the handler has succeeded. */
     private Throwable error;
-
-    private volatile int progress;
-    private volatile String resultJson;
-
-    /** {@link System#nanoTime} when the attempt began or last reported progress. */
-    private volatile long progressed;
 
     /** Guarded by this, like the next four fields: what interrupts the handler while it runs. */
     private Runnable interrupter;
@@ -54,7 +47,6 @@ final class JobRun<T> {
     /** How many threads must still call {@link #leave}. */
     private int holders = 1;
 
-    private volatile boolean timedOut;
     private volatile boolean abandoned;
 
     /** @param before {@link JobSlots#nanoTime} before the job was claimed */
@@ -63,9 +55,9 @@ final class JobRun<T> {
         this.site = site;
         this.claimed = claimed;
         this.origin = origin;
-        this.progressed = System.nanoTime();
-        this.started = progressed;
-        this.lease = new JobLease(site, claimed, work.time(), before, () -> event(JobEvent.Type.Progress));
+        this.progress = new JobProgress<>(work, site, claimed, before);
+        this.started = progress.progressed();
+        this.lease = progress.lease();
     }
 
     long bytes() {
@@ -115,12 +107,11 @@ final class JobRun<T> {
     }
 
     int resultLength() {
-        String result = resultJson;
-        return result == null ? 0 : result.length();
+        return progress.resultLength();
     }
 
     JobBatch.Completion completion() {
-        return new JobBatch.Completion(claimed.reserved(), event(JobEvent.Type.Completed));
+        return new JobBatch.Completion(claimed.reserved(), progress.event(JobEvent.Type.Completed));
     }
 
     /** Records the end of the attempt in Redis, without a batch. */
@@ -129,7 +120,7 @@ final class JobRun<T> {
             reportCompletion(persist(() -> JobBatch.complete(site, completion())));
             return;
         }
-        AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress, handlerNanos);
+        AttemptRecorder recorder = new AttemptRecorder(work, site, claimed, progress.percent(), handlerNanos);
         Stop stop = stopped();
         boolean recorded = persist(() -> recorder.record(error, stop));
         // A handler that has timed out may still hold the job.
@@ -167,7 +158,7 @@ final class JobRun<T> {
             if (!interruptWith(Thread.currentThread()::interrupt, Thread.currentThread())) {
                 return notStarted();
             }
-            work.handler().handle(new Handle(payload));
+            work.handler().handle(progress.job(payload));
             return null;
         } catch (Throwable e) {
             // Errors, too, fail only this job; the worker goes on.
@@ -188,9 +179,9 @@ final class JobRun<T> {
             if (stopped() != Stop.NONE) {
                 return CompletableFuture.failedFuture(notStarted());
             }
-            CompletableFuture<Void> attempt = work.asyncHandler().start(new Handle(payload));
+            CompletableFuture<Void> attempt = work.asyncHandler().start(progress.job(payload));
             Runnable abort = () -> attempt.completeExceptionally(
-                    timedOut ? new TimeoutException() : new WorkerTerminatingException("its worker was stopped"));
+                    hasTimedOut() ? new TimeoutException() : new WorkerTerminatingException("its worker was stopped"));
             if (!interruptWith(abort, null)) {
                 abort.run();
             }
@@ -238,11 +229,6 @@ final class JobRun<T> {
         }
     }
 
-    private byte[] event(JobEvent.Type type) {
-        String result = type == JobEvent.Type.Completed ? resultJson : null;
-        return JobEvents.encode(new JobEvent(type, claimed.id(), claimed.attempt(), progress, null, result));
-    }
-
     JobLease lease() {
         return lease;
     }
@@ -255,7 +241,7 @@ final class JobRun<T> {
     /** Fails the attempt if its timeout has passed, whatever its handler does next. If so, the caller must {@link #record} it. */
     synchronized boolean timeOutIfDue() {
         if (ended
-                || System.nanoTime() - progressed
+                || System.nanoTime() - progress.progressed()
                         < TimeUnit.NANOSECONDS.convert(site.policy().effectiveTimeout())) {
             return false;
         }
@@ -264,14 +250,14 @@ final class JobRun<T> {
             timeout.setStackTrace(thread.getStackTrace());
         }
         end(timeout);
-        timedOut = true;
+        progress.timeOut();
         holders++;
         interrupt(Stop.TIMEOUT);
         return true;
     }
 
     boolean hasTimedOut() {
-        return timedOut;
+        return progress.hasTimedOut();
     }
 
     synchronized void interruptIfLost() {
@@ -303,66 +289,6 @@ final class JobRun<T> {
             stopped = reason;
             if (interrupter != null) {
                 interrupter.run();
-            }
-        }
-    }
-
-    /** The job as the handler sees it. */
-    private final class Handle implements Job<T>, RunningJob {
-        private final T payload;
-
-        Handle(T payload) {
-            this.payload = payload;
-        }
-
-        @Override
-        public String id() {
-            return claimed.id();
-        }
-
-        @Override
-        public JobTrace trace() {
-            return claimed.trace();
-        }
-
-        @Override
-        public T payload() {
-            return payload;
-        }
-
-        @Override
-        public int attempt() {
-            return claimed.attempt();
-        }
-
-        @Override
-        public void progress(int percent) {
-            if (percent < 0 || percent > 100) {
-                throw new IllegalArgumentException("progress " + percent + " is out of range; use 0 to 100");
-            }
-            progress = percent;
-            extend(percent);
-        }
-
-        @Override
-        public void extend() {
-            extend(null);
-        }
-
-        @Override
-        public void result(Object result) {
-            resultJson = work.codec().encodeResult(result);
-        }
-
-        @Override
-        public void restartTimeout() {
-            progressed = System.nanoTime();
-        }
-
-        private void extend(Integer percent) {
-            restartTimeout();
-            if (timedOut || !lease.extend(percent)) {
-                throw new JobLostException(work.queue(), claimed.id());
             }
         }
     }

@@ -7,7 +7,6 @@ import static io.redtier.runtime.redis.script.ScriptValues.text;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.redis.RedisConnection;
 import io.redtier.runtime.redis.RedisConnection.Repeat;
-import io.redtier.runtime.redis.ScriptBatch;
 import io.redtier.runtime.redis.script.Script;
 import io.redtier.runtime.redis.script.ScriptCall;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -15,8 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.zip.CRC32;
 
 /**
@@ -30,15 +27,10 @@ record Partition(RedisConnection redis, String base) {
     /** Bytes per round trip, unless a single change is larger, so that it fits into a command timeout. */
     static final int LONGEST_READ = 1 << 20;
 
-    /** Each dead letter above this number counts as a pending change. */
-    private static final int UNCOUNTED_DEAD = 10_000 / COUNT;
-
     private static final String FIRST = "";
     /** A change takes two arguments, and ElastiCache Serverless accepts 3,999 in one command. */
     private static final int MOST_DONE_ARGUMENTS = 2 * 1_900;
 
-    private static final Script APPEND = Script.load("behind_append");
-    private static final Script READ = Script.load("behind_read");
     private static final Script TAKE = Script.load("behind_take");
     private static final Script RENEW = Script.load("compare_and_expire");
     private static final Script RELEASE = Script.load("compare_and_delete");
@@ -47,15 +39,6 @@ record Partition(RedisConnection redis, String base) {
     private static final Script ADOPT = Script.load("behind_adopt");
     private static final Script DEAD = Script.load("behind_dead");
     private static final Script STATS = Script.load("behind_stats");
-
-    /** The result of recording changes. */
-    enum Append {
-        FULL,
-        NOTED,
-        NONE_TO_REPLACE,
-        TOO_MANY_DEAD,
-        PARTLY_NOTED
-    }
 
     /** A stored change; {@code id} grows with each change of the partition. */
     record Entry(String id, String key, byte[] value) {
@@ -99,63 +82,12 @@ record Partition(RedisConnection redis, String base) {
         return (int) (hash.getValue() % COUNT);
     }
 
-    private static byte[] name(String key) {
+    static byte[] name(String key) {
         return bytes(KeySchema.text(key));
     }
 
     private static String key(Object name) {
         return KeySchema.keyOf(text(name));
-    }
-
-    /**
-     * Returns the call that records up to 1000 changes, only once even if the reply is lost.
-     *
-     * @param onlyInstead records a single change only if it replaces a pending change of the same key
-     */
-    ScriptBatch.Call appendCall(List<Map.Entry<String, byte[]>> changes, long most, boolean onlyInstead) {
-        List<byte[]> arguments = new ArrayList<>(List.of(
-                bytes(most), bytes(UUID.randomUUID().toString()), bytes(onlyInstead ? 1 : 0), bytes(UNCOUNTED_DEAD)));
-        for (Map.Entry<String, byte[]> change : changes) {
-            arguments.add(name(change.getKey()));
-            arguments.add(change.getValue());
-        }
-        return new ScriptBatch.Call(List.of(changes(), pending(), base + ":appended", dead()), arguments);
-    }
-
-    /** Runs calls of {@link #appendCall} for any partitions. */
-    static List<Append> append(RedisConnection redis, List<ScriptBatch.Call> calls) {
-        return run(redis, APPEND, calls, Repeat.PATIENT).stream()
-                .map(reply -> Append.values()[Math.toIntExact((Long) reply)])
-                .toList();
-    }
-
-    /**
-     * Returns the call that reads the newest pending values of the first keys, up to a total size.
-     *
-     * @param needsFirst whether the first value is read even if it is larger
-     */
-    ScriptBatch.Call readCall(List<String> keys, int mostBytes, boolean needsFirst) {
-        List<byte[]> arguments = new ArrayList<>(List.of(bytes(mostBytes), bytes(needsFirst ? 1 : 0)));
-        keys.forEach(key -> arguments.add(name(key)));
-        return new ScriptBatch.Call(List.of(changes(), pending()), arguments);
-    }
-
-    /** Runs calls of {@link #readCall} for any partitions. A key without a pending change has the value null. */
-    static List<List<byte[]>> read(RedisConnection redis, List<ScriptBatch.Call> calls) {
-        return run(redis, READ, calls, Repeat.READ).stream()
-                .map(reply -> ((List<?>) reply)
-                        .stream()
-                                .map(found -> found instanceof byte[] value ? value : null)
-                                .toList())
-                .toList();
-    }
-
-    /** A single call shares its round trip with those of other threads. */
-    private static List<Object> run(RedisConnection redis, Script script, List<ScriptBatch.Call> calls, Repeat repeat) {
-        return calls.size() == 1
-                ? List.of(redis.eval(
-                        script, calls.getFirst().keys(), calls.getFirst().args(), repeat))
-                : ScriptBatch.run(redis, script, calls, repeat);
     }
 
     /**
@@ -331,12 +263,16 @@ record Partition(RedisConnection redis, String base) {
         return base + ":flushers";
     }
 
-    private String changes() {
+    String changes() {
         return base + ":changes";
     }
 
-    private String pending() {
+    String pending() {
         return base + ":pending";
+    }
+
+    String appended() {
+        return base + ":appended";
     }
 
     String unreadable() {
@@ -356,7 +292,7 @@ record Partition(RedisConnection redis, String base) {
         return base + ":failures";
     }
 
-    private String dead() {
+    String dead() {
         return base + ":dead";
     }
 }

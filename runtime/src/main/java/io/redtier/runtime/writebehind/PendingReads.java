@@ -77,9 +77,9 @@ final class PendingReads {
 
     private void read(List<Part> some, boolean needsFirst) {
         List<ScriptBatch.Call> calls = new ArrayList<>();
-        some.forEach(
-                part -> calls.add(site.partition(part.number).readCall(part.next(), bytesPerPartition, needsFirst)));
-        List<List<byte[]>> replies = Partition.read(site.redis(), calls);
+        some.forEach(part -> calls.add(
+                PartitionCalls.readCall(site.partition(part.number), part.next(), bytesPerPartition, needsFirst)));
+        List<List<byte[]>> replies = PartitionCalls.read(site.redis(), calls);
         for (int i = 0; i < some.size(); i++) {
             List<byte[]> values = replies.get(i);
             boolean isOutdated =

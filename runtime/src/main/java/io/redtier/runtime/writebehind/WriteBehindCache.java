@@ -169,12 +169,12 @@ public final class WriteBehindCache<T> implements Cache<T> {
     public Map<String, T> noteAll(Map<String, ? extends T> all) {
         Site site = pendingWrites.siteOfNew();
         if (site != null) {
-            pendingWrites.append(site, all, this::invalidateRecorded);
+            pendingWrites.recorder().append(site, all, this::invalidateRecorded);
             return Map.of();
         }
         Map<String, T> others = new LinkedHashMap<>(all);
         for (Site earlier : pendingWrites.earlierSites()) {
-            pendingWrites.replace(earlier, others, keys -> {
+            pendingWrites.recorder().replace(earlier, others, keys -> {
                 keys.forEach(others::remove);
                 invalidateRecorded(keys);
             });

@@ -8,11 +8,14 @@ final class SingleChanges {
     private SingleChanges() {}
 
     static void append(Partition partition, String key, byte[] value) {
-        Partition.append(partition.redis(), List.of(partition.appendCall(List.of(Map.entry(key, value)), 1000, false)));
+        PartitionCalls.append(
+                partition.redis(),
+                List.of(PartitionCalls.appendCall(partition, List.of(Map.entry(key, value)), 1000, false)));
     }
 
     static byte[] read(Partition partition, String key) {
-        return Partition.read(partition.redis(), List.of(partition.readCall(List.of(key), 0, true)))
+        return PartitionCalls.read(
+                        partition.redis(), List.of(PartitionCalls.readCall(partition, List.of(key), 0, true)))
                 .getFirst()
                 .getFirst();
     }

@@ -11,23 +11,16 @@ import io.redtier.runtime.cache.fill.ClaimedLease;
 import io.redtier.runtime.cache.format.UnpackLimit;
 import io.redtier.runtime.cache.handle.PolicySteps;
 import io.redtier.runtime.document.CacheEntry;
-import io.redtier.runtime.proxy.CacheSteps;
 import io.redtier.runtime.proxy.CacheSteps.Claim;
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.runtime.proxy.CacheSteps.Read;
 import io.redtier.runtime.proxy.ProxyCache;
 import io.redtier.runtime.redis.loop.LoopCalls;
-import io.redtier.sidecar.http.RequestBatcher;
-import io.redtier.sidecar.memory.KnownSizes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpMethod;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
@@ -35,9 +28,6 @@ import java.util.function.IntFunction;
  * within the memory budget. For one event loop.
  */
 final class CacheReads {
-    private static final Read<RawJson> UNANSWERED = new Read<>(null, false);
-
-    private final LoopCalls redis;
     private final Handles handles;
     private final Leases leases;
     private final ValueSizes valueSizes;
@@ -45,25 +35,7 @@ final class CacheReads {
     private final Capacity misses;
     private final ReadAnswers answers;
     private final RefreshLeases refreshLeases;
-    private final RequestBatcher<Reading, Read<RawJson>> batcher;
-    private final RequestBatcher<SizedReading, Read<RawJson>> sizedBatcher;
-    private final KnownSizes sizes = new KnownSizes(LARGE, KnownSizes.MAX_BATCHED_BYTES);
-
-    /** A read that has reserved memory for the known size of its value. */
-    private record SizedReading(Reading reading, int limit, ByteBudget.Reservation memory) {}
-
-    private record Reading(
-            Call call, String key, CacheEntry policy, PolicySteps<RawJson> steps, boolean lease, boolean refresh) {
-
-        String sizeKey() {
-            return call.name() + '/' + key;
-        }
-
-        /** Only a claim finds a change that waits to be written behind. */
-        boolean claims() {
-            return lease || policy.writeBehind() != null;
-        }
-    }
+    private final ValueFetcher fetcher;
 
     CacheReads(
             Vertx vertx,
@@ -74,7 +46,6 @@ final class CacheReads {
             ApiLimits limits,
             ByteBudget budget,
             Counter shed) {
-        this.redis = redis;
         this.handles = handles;
         this.leases = leases;
         this.valueSizes = new ValueSizes(limits.bodyBytes(), budget.largestValue());
@@ -82,12 +53,8 @@ final class CacheReads {
         this.refreshLeases = new RefreshLeases(vertx);
         this.answers = new ReadAnswers(limits.transfer());
         this.misses = new Capacity(limits.misses(), "cache reads that wait for a load", shed);
-        this.batcher =
-                new RequestBatcher<>(vertx, workers, batch -> findAll(batch, LARGE), (reading, read) -> reading.call()
-                        .guarded(() -> onRead(reading, read == null ? UNANSWERED : read)));
-        this.sizedBatcher = new RequestBatcher<>(vertx, workers, CacheReads::findSized, (sized, read) -> sized.reading()
-                .call()
-                .guarded(() -> onSizedRead(sized, read == null ? UNANSWERED : read)));
+        this.fetcher = new ValueFetcher(
+                vertx, workers, redis, budget, this::onRead, (reading, found) -> hit(reading, found, true));
     }
 
     List<Route> routes() {
@@ -105,74 +72,13 @@ final class CacheReads {
                 call.target().flag("lease", true),
                 call.target().flag("refresh", false));
         reading.steps().requested(reading.key());
-        redis.noteArrival();
-        batcher.noteArrival();
+        fetcher.noteArrival();
         Found<RawJson> near = reading.steps().findNear(reading.key());
         if (near == null) {
-            fetch(reading);
+            fetcher.fetch(reading);
         } else {
             onRead(reading, new Read<>(near, true));
         }
-    }
-
-    private void fetch(Reading reading) {
-        int limit = sizes.readLimit(reading.sizeKey());
-        if (limit == 0) {
-            fetchSmall(reading);
-            return;
-        }
-        ByteBudget.Reservation memory = budget.reserve(reading.call(), limit);
-        sizedBatcher.noteArrival();
-        reading.call().then(memory.granted(), granted -> sizedBatcher.send(new SizedReading(reading, limit, memory)));
-    }
-
-    private void fetchSmall(Reading reading) {
-        boolean accepted = reading.steps().findOnLoop(redis, reading.key(), LARGE, false, read -> {
-            if (read == null) {
-                batcher.send(reading);
-            } else {
-                reading.call().guarded(() -> onRead(reading, read));
-            }
-        });
-        if (!accepted) {
-            batcher.send(reading);
-        }
-    }
-
-    private static List<Read<RawJson>> findSized(List<SizedReading> batch) {
-        return findAll(
-                batch.stream().map(SizedReading::reading).toList(),
-                batch.stream().mapToInt(SizedReading::limit).max().orElse(LARGE));
-    }
-
-    private void onSizedRead(SizedReading sized, Read<RawJson> read) {
-        Found<RawJson> found = read.found();
-        if (found != null
-                && found.value() != null
-                && sized.memory().tryGrowTo(found.value().bytes())) {
-            sized.reading().steps().used(found);
-            hit(sized.reading(), found, true);
-        } else {
-            sized.memory().release();
-            onRead(sized.reading(), read);
-        }
-    }
-
-    private static List<Read<RawJson>> findAll(List<Reading> batch, int limit) {
-        Map<CacheSteps<RawJson>, List<Integer>> byCache = new HashMap<>();
-        for (int i = 0; i < batch.size(); i++) {
-            byCache.computeIfAbsent(batch.get(i).steps(), steps -> new ArrayList<>())
-                    .add(i);
-        }
-        List<Read<RawJson>> reads = new ArrayList<>(Collections.nCopies(batch.size(), UNANSWERED));
-        byCache.forEach((steps, indices) -> {
-            List<Read<RawJson>> found =
-                    steps.findAll(indices.stream().map(i -> batch.get(i).key()).toList(), limit, false);
-            for (int i = 0; i < indices.size(); i++) {
-                reads.set(indices.get(i), found.get(i));
-            }
-        });
-        return reads;
     }
 
     private void onRead(Reading reading, Read<RawJson> read) {
@@ -273,7 +179,7 @@ final class CacheReads {
     private void hit(Reading reading, Found<RawJson> found, boolean reserved) {
         Call call = reading.call();
         if (reserved && found.value() != null) {
-            sizes.record(reading.sizeKey(), found.value().bytes());
+            fetcher.noteSize(reading, found.value().bytes());
         }
         if (!reserved && found.value() != null && found.value().bytes() >= LARGE) {
             call.then(budget.reserveAll(call, found.value().bytes()).granted(), granted -> hit(reading, found, true));

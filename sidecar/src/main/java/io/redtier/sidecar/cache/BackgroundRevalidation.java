@@ -2,7 +2,7 @@ package io.redtier.sidecar.cache;
 
 import io.redtier.runtime.mask.Masks;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.cache.ResponseWrites.FillLease;
 import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Forwarding;
 import io.redtier.sidecar.http.Unanswered;
@@ -74,7 +74,7 @@ final class BackgroundRevalidation {
         cacheContext
                 .askForLease(
                         cacheRequest.cacheRule(),
-                        () -> cacheContext.responseStore().claimRefresh(cacheRequest, cacheMatch))
+                        () -> cacheContext.responseStore().writes().claimRefresh(cacheRequest, cacheMatch))
                 .compose(fillLease -> fillLease == null
                         ? Future.succeededFuture()
                         : run(request, uri, authority, headers, cacheRequest, cacheMatch, fillLease))
@@ -235,7 +235,7 @@ final class BackgroundRevalidation {
     private Future<Void> store(
             CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
         return cacheContext.runBlocking(
-                () -> cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, response));
+                () -> cacheContext.responseStore().writes().store(cacheRequest, cacheMatch, fillLease, response));
     }
 
     private Future<Void> release(FillLease fillLease) {

@@ -4,7 +4,7 @@ import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Outcome;
 import io.redtier.sidecar.cache.MissedRequest.Attempt;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.cache.ResponseWrites.FillLease;
 import io.redtier.sidecar.http.AppPool;
 import io.redtier.sidecar.http.Unanswered;
 import io.redtier.sidecar.http.UnreadableResponseException;

@@ -8,7 +8,7 @@ import io.redtier.runtime.load.LeaseAnswer;
 import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Turn;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.cache.ResponseWrites.FillLease;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.CompletableFuture;
@@ -185,7 +185,7 @@ final class MissedRequest {
 
     private Future<LeaseAnswer> claim() {
         return cacheContext
-                .askForLease(cacheRule, () -> responses.claim(cacheRequest, cacheMatch, exclusive))
+                .askForLease(cacheRule, () -> responses.writes().claim(cacheRequest, cacheMatch, exclusive))
                 .map(claimed -> {
                     fillLease = claimed.fillLease();
                     return claimed.answer();

@@ -6,7 +6,7 @@ import io.redtier.runtime.load.Load;
 import io.redtier.runtime.load.Outcome;
 import io.redtier.runtime.load.Turn;
 import io.redtier.sidecar.cache.ResponseStore.CacheMatch;
-import io.redtier.sidecar.cache.ResponseStore.FillLease;
+import io.redtier.sidecar.cache.ResponseWrites.FillLease;
 import io.vertx.core.Future;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -66,7 +66,7 @@ final class ResponseFill extends Fill<CachedResponse> {
     @Override
     protected boolean endLease(Outcome<CachedResponse> outcome) {
         if (outcome instanceof Outcome.Value<CachedResponse> loaded) {
-            return cacheContext.responseStore().store(cacheRequest, cacheMatch, fillLease, loaded.value());
+            return cacheContext.responseStore().writes().store(cacheRequest, cacheMatch, fillLease, loaded.value());
         }
         if (passes) {
             StepLeases.releaseUnused(fillLease.lease());

@@ -4,15 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.cache.handle.PolicySteps;
-import io.redtier.runtime.cache.handle.StepLeases;
-import io.redtier.runtime.load.LeaseAnswer;
-import io.redtier.runtime.proxy.CacheLease;
 import io.redtier.runtime.proxy.CacheSteps.Found;
 import io.redtier.sidecar.cache.ResponseCacheEntry.VaryPointer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -20,7 +16,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks up, stores and invalidates responses in Redis. Its methods may wait for Redis but for one; thread-safe. */
+/** Looks up and invalidates responses in Redis. Its methods may wait for Redis but for one; thread-safe. */
 public final class ResponseStore {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseStore.class);
     private static final int MAX_REMEMBERED = 10_000;
@@ -29,12 +25,13 @@ public final class ResponseStore {
     private static final int MAX_READS = 3;
 
     /** What is stored is a third longer than the body, and both are there for a moment. */
-    private static final long COPIES = 2;
+    static final long COPIES = 2;
 
     private final PathVersions pathVersions = new PathVersions(System::nanoTime);
     private final ResponseHistory history = new ResponseHistory();
     private final BodyMemoryBudget bodyMemoryBudget;
     private final ReadLimits readLimits;
+    private final ResponseWrites writes;
     /** {@code Vary} headers by URL: spares the round trip for the {@link VaryPointer}. */
     private final Cache<String, List<String>> varyByUrl = Caffeine.newBuilder()
             .maximumSize(MAX_REMEMBERED)
@@ -44,6 +41,7 @@ public final class ResponseStore {
     public ResponseStore(BodyMemoryBudget bodyMemoryBudget) {
         this.bodyMemoryBudget = bodyMemoryBudget;
         this.readLimits = new ReadLimits(bodyMemoryBudget);
+        this.writes = new ResponseWrites(pathVersions, bodyMemoryBudget, readLimits, varyByUrl);
     }
 
     /**
@@ -87,16 +85,9 @@ public final class ResponseStore {
             return vary.containsAll(response().vary()) && (pathVersion == null || hasVersion(pathVersion));
         }
 
-        private boolean hasVersion(String version) {
+        boolean hasVersion(String version) {
             return !version.equals(PathVersions.NONE)
                     && version.equals(response().pathVersion());
-        }
-    }
-
-    /** The right to fill the cache with a response, requested under this version of its path. */
-    record FillLease(CacheLease<ResponseCacheEntry> lease, String pathVersion) {
-        static FillLease of(CacheLease<ResponseCacheEntry> lease, String pathVersion) {
-            return lease == null ? null : new FillLease(lease, pathVersion);
         }
     }
 
@@ -255,7 +246,7 @@ public final class ResponseStore {
         }
     }
 
-    private static List<String> union(List<String> one, List<String> other) {
+    static List<String> union(List<String> one, List<String> other) {
         if (other == null || one.containsAll(other)) {
             return one;
         }
@@ -264,74 +255,8 @@ public final class ResponseStore {
         return List.copyOf(all);
     }
 
-    /** See {@link StepLeases.Asked}; the lease is null unless it was granted. */
-    record Claimed(FillLease fillLease, LeaseAnswer answer) {}
-
-    /**
-     * Asks for the lease to fill the cache after a miss.
-     *
-     * @param exclusive whether other requests are to wait for this one
-     * @throws RedisUnavailableException if Redis is
-     */
-    Claimed claim(CacheRequest cacheRequest, CacheMatch cacheMatch, boolean exclusive) {
-        PolicySteps<ResponseCacheEntry> cache = cacheRequest.cacheRule().origin();
-        // Before the app is asked, so that its response is outdated by whatever changes from now on.
-        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
-        if (!exclusive) {
-            return new Claimed(FillLease.of(cache.leases().sharedLease(cacheMatch.key()), pathVersion), null);
-        }
-        // The lookup may have rejected a current response, because it knew only an earlier version.
-        boolean replace = cacheMatch.found() != null
-                && (pathVersion.equals(cacheMatch.pathVersion()) || !cacheMatch.hasVersion(pathVersion));
-        StepLeases.Asked<ResponseCacheEntry> asked =
-                bodyMemoryBudget.unpacking(cache, limited -> limited.leases().ask(cacheMatch.key(), replace));
-        return new Claimed(FillLease.of(asked.claim().lease(), pathVersion), asked.answer());
-    }
-
-    /** As {@link #claim}, to revalidate a response in the background; null if another request does. */
-    FillLease claimRefresh(CacheRequest cacheRequest, CacheMatch cacheMatch) {
-        String pathVersion = pathVersions.forLoad(cacheRequest.cacheRule(), cacheRequest.path());
-        return FillLease.of(cacheRequest.cacheRule().steps().claimRefresh(cacheMatch.key()), pathVersion);
-    }
-
-    /** Stores a response under its lease, if there is room for what is sent to Redis. Returns whether it is stored. */
-    boolean store(CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
-        long room = COPIES * response.body().length;
-        if (fillLease.pathVersion().equals(PathVersions.NONE) || !bodyMemoryBudget.tryReserve(room)) {
-            fillLease.lease().release();
-            return false;
-        }
-        try {
-            CacheRule cacheRule = cacheRequest.cacheRule();
-            return write(cacheRequest, cacheMatch, fillLease, response)
-                    && pathVersions.keep(
-                            cacheRule, cacheRequest.path(), Freshness.storageTime(response, cacheRule.policy()));
-        } finally {
-            bodyMemoryBudget.release(room);
-        }
-    }
-
-    private boolean write(
-            CacheRequest cacheRequest, CacheMatch cacheMatch, FillLease fillLease, CachedResponse response) {
-        Duration storageTime =
-                Freshness.storageTime(response, cacheRequest.cacheRule().policy());
-        Set<String> tags = response.tags();
-        CacheLease<ResponseCacheEntry> tagged =
-                tags.isEmpty() ? fillLease.lease() : fillLease.lease().tagged(tags);
-        if (cacheMatch.vary().containsAll(response.vary())) {
-            readLimits.record(cacheMatch.key(), response.bytes());
-            return tagged.store(response, storageTime);
-        }
-        List<String> vary = union(cacheMatch.vary(), response.vary());
-        // The pointer first: if its key was invalidated meanwhile, so is the response.
-        if (fillLease
-                .lease()
-                .store(new VaryPointer(vary), cacheRequest.cacheRule().policy().ttl())) {
-            varyByUrl.put(cacheRequest.url(), vary);
-            String key = ResponseKeys.of(cacheRequest.baseKey(), vary, cacheRequest.headers());
-            return tagged.storeAt(key, response, storageTime);
-        }
-        return false;
+    ResponseWrites writes() {
+        return writes;
     }
 
     /** Invalidates the responses of a request's path (RFC 9111, section 4.4). */

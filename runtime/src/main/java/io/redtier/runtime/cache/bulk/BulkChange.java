@@ -7,6 +7,7 @@ import io.redtier.runtime.cache.CacheSnapshot;
 import io.redtier.runtime.cache.CacheStore;
 import io.redtier.runtime.cache.CacheVersion;
 import io.redtier.runtime.cache.Change;
+import io.redtier.runtime.cache.EntryDeletion;
 import io.redtier.runtime.cache.EntryEncoder;
 import io.redtier.runtime.cache.RecordedStores;
 import io.redtier.runtime.cache.StepWrite;
@@ -114,7 +115,7 @@ public record BulkChange<T>(CacheSnapshot<T> snapshot, Repeat repeat) {
         boolean done = true;
         for (List<String> keys : BatchSizer.split(all)) {
             List<CacheStore> entries = keys.stream().map(snapshot::store).toList();
-            done &= run(kind, keys, () -> CacheStore.invalidateAll(entries, repeat));
+            done &= run(kind, keys, () -> EntryDeletion.invalidateAll(entries, repeat));
         }
         return done;
     }

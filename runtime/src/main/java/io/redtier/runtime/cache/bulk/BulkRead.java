@@ -10,6 +10,7 @@ import io.redtier.runtime.cache.CacheMeters.Event;
 import io.redtier.runtime.cache.CacheSnapshot;
 import io.redtier.runtime.cache.CacheStore;
 import io.redtier.runtime.cache.CacheVersion;
+import io.redtier.runtime.cache.EntryDeletion;
 import io.redtier.runtime.cache.FetchedEntry;
 import io.redtier.runtime.cache.LeaseReply;
 import io.redtier.runtime.cache.Origin;
@@ -154,7 +155,7 @@ public final class BulkRead<T> {
         }
         FetchedEntry.keepNear(snapshot, fetched);
         if (!unreadable.isEmpty()) {
-            CacheStore.invalidateAll(unreadable, Repeat.SAFE);
+            EntryDeletion.invalidateAll(unreadable, Repeat.SAFE);
         }
         if (reason != null) {
             useFallback(failed, reason);
