@@ -19,12 +19,12 @@ spec:
       from:
         - podSelector: {}
         {{- with $policy.metricsFrom }}
-        {{- toYaml . | nindent 8 }}
+        {{- include "redtier.peers" . | nindent 8 }}
         {{- end }}
     {{- if .Values.injection.enabled }}
     - ports: [{port: {{ include "redtier.webhookPort" . }}, protocol: TCP}]
       {{- with $policy.webhookFrom }}
-      from: {{- toYaml . | nindent 8 }}
+      from: {{- include "redtier.peers" . | nindent 8 }}
       {{- end }}
     {{- end }}
 {{- end }}

@@ -1,2 +1,2 @@
-/** Facts about the network of the Kubernetes cluster: its DNS domain, and the zones of its pods. */
+/** Facts about the network of the Kubernetes cluster: its DNS domain, its notation of networks, and the zones of its pods. */
 package io.redtier.operator.network;

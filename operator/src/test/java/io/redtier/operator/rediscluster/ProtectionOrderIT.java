@@ -88,7 +88,7 @@ class ProtectionOrderIT {
     @Test
     void narrowedAccessAppliesWhileAnotherFieldBlocksTheSpec() {
         String everyNetwork = SPEC + NO_TLS + EXTERNAL.formatted("");
-        String oneNetwork = SPEC + NO_TLS + EXTERNAL.formatted(", sourceRanges: [127.0.0.0/8]");
+        String oneNetwork = SPEC + NO_TLS + EXTERNAL.formatted(", sourceRanges: [127.0.0.1/8]");
         try (ClusterUnderTest shop = new ClusterUnderTest(kubernetes, "narrowed", everyNetwork + OPEN)) {
             Resource<Service> service = object(shop, Service.class, "shop-external");
             Resource<Deployment> proxy = object(shop, Deployment.class, "shop-external");

@@ -7,9 +7,7 @@ import io.redtier.compiler.rules.Policy;
 import io.redtier.crds.policy.GatewayPods;
 import io.redtier.crds.policy.GatewaySpec;
 import io.redtier.crds.rediscluster.ServiceMesh;
-import io.redtier.runtime.document.Network;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.redtier.operator.network.Cidrs;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -30,7 +28,6 @@ record ServiceSettings(
         boolean complete) {
 
     private static final int DEFAULT_REPLICAS = 2;
-    private static final int ALL_BITS = 0xFF00;
 
     static ServiceSettings of(List<Policy> owners, List<Policy> all) {
         List<GatewaySpec> specs = specs(owners);
@@ -56,7 +53,7 @@ record ServiceSettings(
     static Stream<NetworkPolicyPeer> callers(GatewaySpec spec) {
         return Stream.concat(
                 Stream.ofNullable(spec.getPods()).flatMap(List::stream).map(ServiceSettings::pods),
-                Stream.ofNullable(spec.getNetworks()).flatMap(List::stream).map(ServiceSettings::network));
+                Stream.ofNullable(spec.getNetworks()).flatMap(List::stream).map(Cidrs::peer));
     }
 
     private static NetworkPolicyPeer pods(GatewayPods pods) {
@@ -66,27 +63,5 @@ record ServiceSettings(
                 .endNamespaceSelector()
                 .withPodSelector(pods.getSelector())
                 .build();
-    }
-
-    private static NetworkPolicyPeer network(String block) {
-        return new NetworkPolicyPeerBuilder()
-                .withNewIpBlock()
-                .withCidr(withoutHostBits(Network.parse(block)))
-                .endIpBlock()
-                .build();
-    }
-
-    /** Kubernetes rejects a block such as 10.0.0.1/8 if strict CIDR validation is on. */
-    private static String withoutHostBits(Network network) {
-        byte[] address = network.address().getAddress();
-        for (int i = 0; i < address.length; i++) {
-            int bits = Math.max(0, Math.min(Byte.SIZE, network.prefix() - i * Byte.SIZE));
-            address[i] = (byte) (address[i] & (ALL_BITS >> bits));
-        }
-        try {
-            return InetAddress.getByAddress(address).getHostAddress() + "/" + network.prefix();
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("the address has the length of a valid address", e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.redtier.crds.rediscluster.ExternalAccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.network.Cidrs;
 import io.redtier.operator.rediscluster.model.ExternalHost;
 import io.redtier.runtime.document.Network;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ExternalRestrictions {
                 context.getClient().resource(service).delete();
             } else if ("LoadBalancer".equals(service.getSpec().getType())
                     && narrows(service.getSpec().getLoadBalancerSourceRanges(), spec.getSourceRanges())) {
-                write(service, spec.getSourceRanges(), context);
+                write(service, Cidrs.normalized(spec.getSourceRanges()), context);
             }
         });
     }

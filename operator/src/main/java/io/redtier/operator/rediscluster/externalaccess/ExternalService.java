@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.BooleanWithUn
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import io.redtier.crds.rediscluster.ExternalAccessSpec;
 import io.redtier.crds.rediscluster.RedisCluster;
+import io.redtier.operator.network.Cidrs;
 import io.redtier.operator.rediscluster.externalaccess.ExternalPorts.ExternalPort;
 import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -38,7 +39,7 @@ public class ExternalService extends OwnedResource<Service> {
                 .withMetadata(OwnedMetadata.of(cluster, ClusterNames.external(cluster), ExternalGateway.COMPONENT))
                 .withNewSpec()
                 .withType(spec.getType().name())
-                .withLoadBalancerSourceRanges(spec.getSourceRanges())
+                .withLoadBalancerSourceRanges(Cidrs.normalized(spec.getSourceRanges()))
                 .withLoadBalancerClass(spec.getLoadBalancerClass())
                 .withExternalTrafficPolicy(Objects.toString(spec.getExternalTrafficPolicy(), null))
                 .withSelector(ExternalGateway.selector(cluster))

@@ -20,6 +20,7 @@ import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.Labels;
 import io.redtier.operator.OperatorConfig;
+import io.redtier.operator.network.Cidrs;
 import io.redtier.operator.rediscluster.inputs.WorkflowInput;
 import io.redtier.operator.rediscluster.metadata.MeshMembership;
 import io.redtier.operator.rediscluster.model.ClusterNames;
@@ -77,8 +78,7 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
         MeshMembership.tunnelPort(cluster).ifPresent(tunnel -> ports.add(port("TCP", tunnel)));
         rules.add(rule(clients(cluster, operatorNamespace), ports));
         if (!operatorNetworks.isEmpty()) {
-            rules.add(rule(
-                    operatorNetworks.stream().map(ClientNetworkPolicy::network).toList(), clientPorts(cluster)));
+            rules.add(rule(operatorNetworks.stream().map(Cidrs::peer).toList(), clientPorts(cluster)));
         }
         if (ClusterSpec.isSharded(cluster)) {
             // Who reaches the bus can join the nodes and claim slots: Redis asks for no password there.
@@ -156,14 +156,6 @@ public class ClientNetworkPolicy extends OwnedResource<NetworkPolicy> {
         return new NetworkPolicyIngressRuleBuilder()
                 .withFrom(from)
                 .withPorts(ports)
-                .build();
-    }
-
-    private static NetworkPolicyPeer network(String cidr) {
-        return new NetworkPolicyPeerBuilder()
-                .withNewIpBlock()
-                .withCidr(cidr)
-                .endIpBlock()
                 .build();
     }
 

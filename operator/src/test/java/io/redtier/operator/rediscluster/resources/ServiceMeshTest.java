@@ -93,7 +93,7 @@ class ServiceMeshTest {
     @Test
     void operatorOnTheHostNetworkReachesRedisButNotTheClusterBus() {
         List<NetworkPolicyIngressRule> rules = ClientNetworkPolicy.desired(
-                        cluster, Optional.empty(), List.of("10.0.0.0/16"))
+                        cluster, Optional.empty(), List.of("10.0.3.7/16"))
                 .getSpec()
                 .getIngress();
 
