@@ -56,7 +56,8 @@ final class S3Download extends InputStream {
         }
         throw new IOException(
                 "the download of " + key + " stopped after " + position + " of " + object.contentLength()
-                        + " bytes; check the connection to the object store",
+                        + " bytes" + (failure == null ? "" : " (" + new S3Errors(client, bucket).quote(failure) + ")")
+                        + "; check the connection to the object store",
                 failure);
     }
 

@@ -12,9 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +23,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
-import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
-import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
@@ -44,12 +39,14 @@ final class S3Storage implements BackupStorage {
     private final String bucket;
     private final String prefix;
     private final String kmsKeyId;
+    private final S3Errors errors;
 
     private S3Storage(S3Client client, String bucket, String prefix, String kmsKeyId) {
         this.client = client;
         this.bucket = bucket;
         this.prefix = prefix;
         this.kmsKeyId = kmsKeyId;
+        this.errors = new S3Errors(client, bucket);
     }
 
     /** @param addresses applies to a custom endpoint, and not to the services that provide credentials */
@@ -90,7 +87,7 @@ final class S3Storage implements BackupStorage {
             content.writeTo(upload);
             upload.complete();
         } catch (SdkException e) {
-            throw explained(e);
+            throw errors.explained(e);
         }
     }
 
@@ -101,7 +98,7 @@ final class S3Storage implements BackupStorage {
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(path);
         } catch (SdkException e) {
-            throw explained(e);
+            throw errors.explained(e);
         }
     }
 
@@ -121,7 +118,7 @@ final class S3Storage implements BackupStorage {
                     })
                     .toList();
         } catch (SdkException e) {
-            throw explained(e);
+            throw errors.explained(e);
         }
     }
 
@@ -134,7 +131,7 @@ final class S3Storage implements BackupStorage {
                 client.deleteObject(request -> request.bucket(bucket).key(object.key()));
             }
         } catch (SdkException e) {
-            throw explained(e);
+            throw errors.explained(e);
         }
     }
 
@@ -154,39 +151,7 @@ final class S3Storage implements BackupStorage {
                     "unfinished uploads in {} were not removed; allow s3:ListBucketMultipartUploads and"
                             + " s3:AbortMultipartUpload, or add a lifecycle rule to the bucket: {}",
                     directory,
-                    e.getMessage());
+                    errors.quote(e));
         }
-    }
-
-    private IOException explained(SdkException e) {
-        if (e instanceof NoSuchBucketException) {
-            return new StorageException("there is no bucket " + bucket + "; create it, or correct s3.bucket", e);
-        }
-        if (e instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
-            String code = refusal.awsErrorDetails().errorCode();
-            String reason = Objects.toString(refusal.awsErrorDetails().errorMessage(), "");
-            if ((code + reason).toLowerCase(Locale.ROOT).contains("kms")) {
-                return new StorageException(
-                        "the object store cannot use the KMS key for bucket " + bucket + " (" + code + ": " + reason
-                                + "); check s3.kmsKeyId, and allow kms:GenerateDataKey and kms:Decrypt on the key",
-                        e);
-            }
-            boolean login = refusal.statusCode() == 401 || refusal.statusCode() == 403;
-            return new StorageException(
-                    "the object store denied access to bucket " + bucket + " (" + code + ")"
-                            + (login
-                                    ? ": correct the Secret in s3.secretRef, or grant it permission to "
-                                            + "read, write, list and delete in the bucket"
-                                    : ""),
-                    e);
-        }
-        if (e.getCause() instanceof SSLHandshakeException) {
-            return new StorageException(
-                    "the certificate of the object store is not trusted ("
-                            + e.getCause().getMessage()
-                            + "); add the CA that signed it as ca.crt to the Secret in s3.caSecretRef",
-                    e);
-        }
-        return new StorageException("the object store cannot be used: " + e.getMessage(), e);
     }
 }
