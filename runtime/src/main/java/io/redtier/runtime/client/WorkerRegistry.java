@@ -2,6 +2,7 @@ package io.redtier.runtime.client;
 
 import io.redtier.runtime.Workers;
 import io.redtier.runtime.queue.StreamWorkers;
+import io.redtier.runtime.thread.Pausable;
 import java.time.Duration;
 import java.util.AbstractSet;
 import java.util.Collection;
@@ -22,6 +23,7 @@ public final class WorkerRegistry implements AutoCloseable {
     private final Set<AutoCloseable> running = new HashSet<>();
     private Duration shutdownTimeout = StreamWorkers.DEFAULT_SHUTDOWN_TIMEOUT;
     private boolean keepsJvmAlive;
+    private boolean paused;
     private Thread keepAlive;
 
     WorkerRegistry() {}
@@ -72,6 +74,35 @@ public final class WorkerRegistry implements AutoCloseable {
         return List.copyOf(running);
     }
 
+    /**
+     * Pauses the workers and flushers, including those that start later, and waits for their work as {@link #close} does,
+     * but interrupts none. Job listeners continue, because they take nothing from other instances.
+     */
+    public void pause() {
+        synchronized (this) {
+            paused = true;
+            pausable().forEach(Pausable::pause);
+        }
+        closeAll(pausable().stream()
+                .<AutoCloseable>map(work -> work::awaitPaused)
+                .toList());
+    }
+
+    /** Ends a {@link #pause}. */
+    public synchronized void resume() {
+        if (paused) {
+            paused = false;
+            pausable().forEach(Pausable::resume);
+        }
+    }
+
+    private List<Pausable> pausable() {
+        return snapshot().stream()
+                .filter(Pausable.class::isInstance)
+                .map(Pausable.class::cast)
+                .toList();
+    }
+
     /** Closes all that are running, and waits for their work. The rest of the library stays usable. */
     @Override
     public void close() {
@@ -109,6 +140,9 @@ public final class WorkerRegistry implements AutoCloseable {
             synchronized (WorkerRegistry.this) {
                 if (work instanceof StreamWorkers<?> workers) {
                     workers.shutdownTimeout(shutdownTimeout);
+                }
+                if (paused && work instanceof Pausable pausable) {
+                    pausable.pause();
                 }
                 boolean added = running.add(work);
                 updateKeepAlive();

@@ -10,7 +10,9 @@ import io.redtier.runtime.queue.BatchSender.Intake;
 import io.redtier.runtime.queue.StreamQueue.Site;
 import io.redtier.runtime.redis.pubsub.PubSubNotifier;
 import io.redtier.runtime.thread.DaemonThreads;
+import io.redtier.runtime.thread.Pausable;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Claims and runs jobs of one queue. One thread sends a {@link JobBatch} when jobs have finished, and for idle workers when a job
  * is announced or due, and once a second. Jobs that finish during a round trip share the next one.
  */
-public final class StreamWorkers<T> implements Workers {
+public final class StreamWorkers<T> implements Workers, Pausable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamWorkers.class);
     public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FOR_GIVING_BACK = Duration.ofSeconds(3);
@@ -41,6 +43,9 @@ public final class StreamWorkers<T> implements Workers {
     private final PreviousQueueLocations places;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Duration shutdownTimeout = DEFAULT_SHUTDOWN_TIMEOUT;
+    /** Null unless the workers are paused; counted down when they hold no job. */
+    private volatile CountDownLatch paused;
+
     private boolean troubled;
     private long pauseNanos;
     private long statsTaken = System.nanoTime() - STATS_INTERVAL.toNanos();
@@ -87,9 +92,13 @@ public final class StreamWorkers<T> implements Workers {
     /** The closed slots return each job that is begun. */
     private void returnAssigned() {
         long pause = 0;
-        while (pause == 0 && places.latest().hasAssigned()) {
+        while (pause == 0 && hasAssigned()) {
             pause = sender.send(places.latestSite(), places.latest(), Intake.CLOSED, () -> 0);
         }
+    }
+
+    private boolean hasAssigned() {
+        return places.latest().hasAssigned();
     }
 
     /** Claims jobs until closed; no exception, lack of memory or stray interrupt may end the workers. */
@@ -98,8 +107,12 @@ public final class StreamWorkers<T> implements Workers {
             try {
                 sender.await(pauseNanos);
                 pauseNanos = 0;
+                CountDownLatch pausedBeforeClaim = paused;
                 if (!slots.isClosed()) {
                     pauseNanos = claim();
+                }
+                if (pausedBeforeClaim != null && slots.size() == 0 && !hasAssigned()) {
+                    pausedBeforeClaim.countDown();
                 }
             } finally {
                 sender.recordRest();
@@ -138,7 +151,9 @@ public final class StreamWorkers<T> implements Workers {
 
     private long claim(Site site) {
         JobReservation current = places.intakeOf(site);
-        boolean open = !site.policy().paused() && work.intake().open().getAsBoolean();
+        boolean open = paused == null
+                && !site.policy().paused()
+                && work.intake().open().getAsBoolean();
         // Previous locations first: the current one may never run out of jobs. They are watched also during a pause.
         long pause = places.claim(
                 (previous, reservation) -> send(previous, reservation, open ? Intake.OPEN : Intake.CLOSED));
@@ -162,6 +177,26 @@ public final class StreamWorkers<T> implements Workers {
     }
 
     @Override
+    public void pause() {
+        paused = new CountDownLatch(1);
+        wake();
+    }
+
+    @Override
+    public void awaitPaused() throws InterruptedException {
+        CountDownLatch idle = paused;
+        if (idle != null && !slots.isClosed() && !idle.await(shutdownTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            LOG.debug("the workers of queue \"{}\" are paused, and finish their jobs in the background", queue);
+        }
+    }
+
+    @Override
+    public void resume() {
+        paused = null;
+        wake();
+    }
+
+    @Override
     public int running() {
         return slots.size();
     }
@@ -180,6 +215,7 @@ public final class StreamWorkers<T> implements Workers {
             }
         }
         slots.abandon();
+        Optional.ofNullable(paused).ifPresent(CountDownLatch::countDown);
         onClose.accept(this);
         return done;
     }

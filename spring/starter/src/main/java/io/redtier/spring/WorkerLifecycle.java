@@ -11,8 +11,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Keeps an application with queue workers alive, and closes workers and flushers before Spring destroys the beans that they
- * use. Thread-safe.
+ * Keeps an application with queue workers alive, pauses workers and flushers while their context is stopped or paused, and
+ * closes them before Spring destroys the beans that they use. Thread-safe.
  */
 final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
     /** Stops after the web server has finished its requests, and before executors and connection factories. */
@@ -20,6 +20,7 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
 
     private final ApplicationContext context;
     private volatile List<WorkerRegistry> registries = List.of();
+    private volatile boolean running;
     private volatile boolean closing;
 
     WorkerLifecycle(ApplicationContext context) {
@@ -37,27 +38,30 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
         if (context.getEnvironment().getProperty("spring.main.keep-alive", Boolean.class, true)) {
             registries.forEach(WorkerRegistry::keepJvmAlive);
         }
+        registries.forEach(WorkerRegistry::resume);
+        running = true;
     }
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
         if (context.equals(event.getApplicationContext())) {
             closing = true;
+            // Spring does not stop a bean twice.
+            if (!running) {
+                stop();
+            }
         }
     }
 
-    /** Ignores a context that is only stopped or paused, because closed workers cannot be started again. */
     @Override
     public void stop() {
-        if (closing) {
-            registries.forEach(WorkerRegistry::close);
-            registries = List.of();
-        }
+        running = false;
+        registries.forEach(closing ? WorkerRegistry::close : WorkerRegistry::pause);
     }
 
     @Override
     public boolean isRunning() {
-        return !registries.isEmpty();
+        return running;
     }
 
     @Override

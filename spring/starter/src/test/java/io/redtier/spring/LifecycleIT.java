@@ -98,6 +98,57 @@ class LifecycleIT {
     }
 
     @Test
+    void aStoppedContextFinishesItsJobOnceAndTakesTheNextAfterItsStart() {
+        List<String> events = new CopyOnWriteArrayList<>();
+        CountDownLatch proceed = new CountDownLatch(1);
+        try (ConfigurableApplicationContext app = start("redtier.workers.shutdown-timeout=0s")) {
+            Queue<String> mail = mail(app.getBean(Redtier.class));
+            mail.work(job -> {
+                events.add("began " + job.payload());
+                proceed.await();
+                events.add("ended " + job.payload());
+            });
+            mail.add("first");
+            eventually().until(() -> !events.isEmpty());
+
+            app.stop();
+            mail.add("second");
+            mail.work(job -> events.addAll(List.of("began " + job.payload(), "ended " + job.payload())));
+            proceed.countDown();
+            eventually()
+                    .until(() -> events.contains("ended first") && mail.stats().running() == 0);
+            assertThat(events).containsExactly("began first", "ended first");
+            assertThat(mail.stats().waiting()).isOne();
+
+            app.start();
+            eventually().until(() -> events.contains("ended second"));
+            assertThat(events).containsExactly("began first", "ended first", "began second", "ended second");
+        }
+    }
+
+    @Test
+    void aJobThatOutlastsAStopEndsBeforeBeansAreDestroyed() throws InterruptedException {
+        Database database;
+        try (ConfigurableApplicationContext app = start("redtier.workers.shutdown-timeout=0s")) {
+            database = app.getBean(Database.class);
+            Queue<String> mail = mail(app.getBean(Redtier.class));
+            mail.work(job -> {
+                try {
+                    database.writing.countDown();
+                    new CountDownLatch(1).await();
+                } finally {
+                    database.events.add("interrupted");
+                }
+            });
+            mail.add("hello");
+            assertThat(database.writing.await(30, TimeUnit.SECONDS)).isTrue();
+            app.stop();
+        }
+
+        assertThat(database.events).containsExactly("interrupted", "closed");
+    }
+
+    @Test
     void theApplicationIsReadyOnlyWithTheKeysOfItsIssuer(@TempDir Path directory) throws IOException {
         try (KeyServer issuer = new KeyServer()) {
             String limit = "'key': [{'from': 'Claim', 'name': 'sub'}], " + TokenPolicies.jwt(issuer, "Reject");
