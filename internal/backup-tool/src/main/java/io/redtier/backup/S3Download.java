@@ -58,7 +58,7 @@ final class S3Download extends InputStream {
                 "the download of " + key + " stopped after " + position + " of " + object.contentLength()
                         + " bytes" + (failure == null ? "" : " (" + new S3Errors(client, bucket).quote(failure) + ")")
                         + "; check the connection to the object store",
-                failure);
+                S3Errors.loggable(failure));
     }
 
     private void resume() throws IOException {

@@ -22,7 +22,12 @@ record S3Errors(S3Client client, String bucket) {
 
     /** Returns the error with its remedy. */
     StorageException explained(SdkException e) {
-        return new StorageException(explanation(e), e);
+        return new StorageException(explanation(e), loggable(e));
+    }
+
+    /** Returns the error as the cause of another, or null for a reply of the store, which may contain credentials. */
+    static Exception loggable(Exception e) {
+        return e instanceof S3Exception ? null : e;
     }
 
     private String explanation(SdkException e) {

@@ -127,7 +127,7 @@ final class S3Upload extends OutputStream {
                         request -> request.bucket(bucket).key(key).uploadId(upload));
             } catch (SdkException e) {
                 // A later backup tries again, and why the upload failed is what counts.
-                LOG.warn("cannot remove the uploaded parts of {}: {}", key, e.getMessage());
+                LOG.warn("cannot remove the uploaded parts of {}: {}", key, new S3Errors(client, bucket).quote(e));
             }
         }
     }

@@ -10,6 +10,8 @@ import io.redtier.backup.BackupConfig.Destination;
 import io.redtier.runtime.contract.AddressRule;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -56,10 +58,15 @@ class S3ErrorsMockTest {
         exchange.close();
     }
 
-    private String errorOfAList(int status, String code, String message) {
+    private StorageException errorOfAList(int status, String code, String message) {
         server.createContext("/", exchange -> refuse(exchange, status, code, message));
-        return catchThrowableOfType(StorageException.class, () -> storage.list("", ""))
-                .getMessage();
+        return catchThrowableOfType(StorageException.class, () -> storage.list("", ""));
+    }
+
+    private static String stackTrace(Exception error) {
+        StringWriter text = new StringWriter();
+        error.printStackTrace(new PrintWriter(text));
+        return text.toString();
     }
 
     @ParameterizedTest
@@ -71,7 +78,7 @@ class S3ErrorsMockTest {
         "507, StorageFull, status 507, s3.secretRef"
     })
     void anErrorKeepsItsMessageAndNamesOnlyItsOwnRemedy(int status, String code, String named, String notNamed) {
-        assertThat(errorOfAList(status, code, "the words of the store"))
+        assertThat(errorOfAList(status, code, "the words of the store").getMessage())
                 .contains(code, "the words of the store", named)
                 .doesNotContain(notNamed);
     }
@@ -81,7 +88,10 @@ class S3ErrorsMockTest {
     void aMessageIsShortAndHasNoCredentials(String code) {
         String echo = "signed\nthe-key-id the-secret-key the-session-token " + "x".repeat(5000);
 
-        assertThat(errorOfAList(403, code, echo))
+        StorageException error = errorOfAList(403, code, echo);
+
+        assertThat(stackTrace(error)).doesNotContain("the-session-token");
+        assertThat(error.getMessage())
                 .contains("signed")
                 .doesNotContain("the-key-id", "the-secret-key", "the-session-token", "\n")
                 .hasSizeLessThan(1000);
@@ -101,9 +111,10 @@ class S3ErrorsMockTest {
         });
 
         try (InputStream download = storage.read("file")) {
-            assertThat(catchThrowableOfType(IOException.class, download::readAllBytes))
-                    .hasMessageContaining("has expired")
-                    .hasMessageNotContaining("the-session-token");
+            IOException error = catchThrowableOfType(IOException.class, download::readAllBytes);
+
+            assertThat(error).hasMessageContaining("has expired");
+            assertThat(stackTrace(error)).doesNotContain("the-session-token");
         }
     }
 }
