@@ -26,14 +26,18 @@ final class ExternalPolicies {
 
     /** Compiles a CachePolicy with these entries, and a RateLimitPolicy with the limits one and two. */
     static Resolution resolve(ExternalRedis external, String entries) {
-        ExternalRedis inShop = Serialization.clone(external);
-        inShop.getMetadata().setNamespace("shop");
-        ClusterFacts facts = ClusterFacts.of(inShop);
-        String limits = """
+        return resolve(external, entries, """
                 limits:
                   one: {algorithm: TokenBucket, rate: {limit: 1, window: 24h}, key: [{from: ClientIp}]}
                   two: {algorithm: TokenBucket, rate: {limit: 99, window: 24h}, key: [{from: Header, name: X-User}]}
-                """;
+                """);
+    }
+
+    /** Compiles a CachePolicy and a RateLimitPolicy with these entries. */
+    static Resolution resolve(ExternalRedis external, String entries, String limits) {
+        ExternalRedis inShop = Serialization.clone(external);
+        inShop.getMetadata().setNamespace("shop");
+        ClusterFacts facts = ClusterFacts.of(inShop);
         List<Policy> policies = List.of(
                 PolicyReader.read(policy("data", external, "keyPrefix: \"catalog:\"\n" + entries, CachePolicy.class)),
                 PolicyReader.read(policy("limits", external, limits, RateLimitPolicy.class)));
@@ -55,6 +59,11 @@ final class ExternalPolicies {
                 .decisions()
                 .get(new PolicyId(PolicyKind.CACHE, "shop", "data"))
                 .acceptance();
+    }
+
+    /** Returns the verdict on the RateLimitPolicy. */
+    static Acceptance verdictOnLimits(Resolution resolution) {
+        return resolution.decisions().get(new PolicyId(PolicyKind.RATE_LIMIT, "shop", "limits")).acceptance();
     }
 
     private static <T> T policy(String name, ExternalRedis external, String entries, Class<T> type) {

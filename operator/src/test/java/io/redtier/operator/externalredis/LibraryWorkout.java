@@ -4,6 +4,9 @@ import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redtier.runtime.Cache;
+import io.redtier.runtime.Decision;
+import io.redtier.runtime.DistributedSemaphore;
+import io.redtier.runtime.Permit;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.NewJob;
@@ -23,25 +26,45 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** Uses the features of the library in the ways that put many keys or arguments into one command. */
+/** Uses the features of the library, also in the ways that put many keys or arguments into one command. */
 final class LibraryWorkout {
 
     static final String POLICY = """
             caches:
-              items: {ttl: 1h, readFrom: PreferReplica}
+              items: {ttl: 1h, readFrom: PreferReplica, loadLimit: {maxConcurrent: 10}}
+              near: {ttl: 1h, nearCache: {ttl: 1h}, tags: {}}
+              through: {ttl: 1h, nearCache: {ttl: 1h}, strategy: WriteThrough}
+              pages: {ttl: 1h, nearCache: {ttl: 1h}, http: {paths: ["/**"]}}
               carts: {ttl: 1h, strategy: WriteBehind, writeBehind: {flushInterval: 100ms, batchSize: 10000}}
             locks: {payment: {lease: 1m, fencing: true}}
             queues: {mail: {}}
             """;
+
+    static final String LIMITS = """
+            limits:
+              one: {algorithm: TokenBucket, rate: {limit: 1, window: 24h}, key: [{from: ClientIp}]}
+              two: {algorithm: TokenBucket, rate: {limit: 99, window: 24h}, key: [{from: Header, name: X-User}]}
+              reserved: {algorithm: TokenBucket, rate: {limit: 1000, window: 24h}, reservation: {percent: 5}, %1$s}
+              fixed: {algorithm: FixedWindow, rate: {limit: 1, window: 24h}, %1$s}
+              log: {algorithm: SlidingWindowLog, rate: {limit: 1, window: 24h}, %1$s}
+              counter: {algorithm: SlidingWindowCounter, rate: {limit: 1, window: 24h}, %1$s}
+              leaky: {algorithm: LeakyBucket, rate: {limit: 1, window: 24h, queueSize: 1}, %1$s}
+              quota: {algorithm: CalendarWindow, calendar: {period: Month}, rate: {limit: 1}, %1$s}
+              slots: {algorithm: Concurrency, rate: {limit: 1}, %1$s}
+            """.formatted("key: [{from: Principal}], when: {byNameOnly: true}");
 
     private LibraryWorkout() {}
 
     /** @param changes how many write-behind changes are written in one batch */
     static void run(Redtier redtier, int changes) {
         limits(redtier);
+        algorithms(redtier);
         cache(redtier.cache("items", String.class));
         try (LockHandle held = redtier.lock("payment").acquire("order")) {
             assertThat(held.fencingToken()).isPresent();
+        }
+        try (LockHandle again = redtier.lock("payment").acquire("order")) {
+            assertThat(again.fencingToken()).isPresent();
         }
         queue(redtier.queue("mail", String.class));
         writeBehind(redtier, changes);
@@ -62,6 +85,25 @@ final class LibraryWorkout {
                         .toList())
                 .extracting(stage -> stage.toCompletableFuture().join())
                 .allMatch(decision -> decision.allowed() && !decision.degraded());
+    }
+
+    private static void algorithms(Redtier redtier) {
+        for (String limit : List.of("fixed", "log", "counter", "leaky", "quota")) {
+            Decision first = redtier.limiter().check(limit, "alice", 1);
+            assertThat(first.allowed() && !first.degraded()).as(limit).isTrue();
+            // A window may end between two requests, but not twice.
+            assertThat(Stream.generate(() -> redtier.limiter().check(limit, "alice", 1)).limit(3).toList())
+                    .as(limit)
+                    .noneMatch(Decision::degraded)
+                    .anyMatch(decision -> !decision.allowed());
+        }
+        assertThat(Stream.generate(() -> redtier.limiter().check("reserved", "alice", 1)).limit(100))
+                .allMatch(decision -> decision.allowed() && !decision.degraded());
+        DistributedSemaphore slots = redtier.semaphore("slots");
+        Permit permit = slots.tryAcquire("alice").orElseThrow();
+        assertThat(slots.tryAcquire("alice")).isEmpty();
+        permit.close();
+        eventually("the permit is returned").until(() -> slots.availablePermits("alice") == 1);
     }
 
     private static void cache(Cache<String> cache) {

@@ -7,6 +7,9 @@ import static io.redtier.operator.externalredis.ServiceProfile.ELASTICACHE_SERVE
 import static io.redtier.operator.externalredis.ServiceProfile.MEMORYDB;
 import static io.redtier.operator.externalredis.ServiceProfile.REDIS_CLOUD;
 import static io.redtier.operator.externalredis.ServiceProfile.REDIS_SOFTWARE;
+import static io.redtier.operator.externalredis.ServiceUser.CONNECTOR;
+import static io.redtier.operator.externalredis.ServiceUser.SAFE;
+import static io.redtier.operator.externalredis.ServiceUser.condition;
 import static io.redtier.testredis.Waits.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,9 +70,7 @@ import redis.clients.jedis.Jedis;
 @Isolated("changes Java's trust store")
 class ManagedServicesIT {
 
-    private static final NodeConnector CONNECTOR = new NodeConnector(Waits.LIMIT, Waits.LIMIT, Fence.open());
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";
-    private static final String SAFE = "declared: {evictionPolicy: noeviction, durable: true}";
 
     private final Map<Object, Object> before = Map.copyOf(System.getProperties());
 
@@ -77,7 +78,7 @@ class ManagedServicesIT {
     Path directory;
 
     private SimulatedService service;
-    private ServiceProfile profile;
+    private ServiceUser user;
     private Transport transport = Transport.PLAIN;
 
     static Stream<ServiceProfile> profiles() {
@@ -102,35 +103,33 @@ class ManagedServicesIT {
     /** Every server is declared safe, so that all features of the library meet the restrictions of every profile. */
     @ParameterizedTest
     @MethodSource("profiles")
-    void policiesWorkWithTheDocumentedCommands(ServiceProfile simulated) throws Exception {
+    void policiesWorkWithTheDocumentedCommands(ServiceProfile profile) throws Exception {
         start(
-                simulated,
-                simulated.equals(AZURE_OSS) ? publicCertificate("localhost") : ServerSocketFactory.getDefault());
-        ExternalRedis external = observe(SAFE);
+                profile,
+                profile.equals(AZURE_OSS) ? publicCertificate("localhost") : ServerSocketFactory.getDefault());
+        ExternalRedis external = user.observe(SAFE);
         assertThat(condition(external, "Ready").getStatus())
                 .as(condition(external, "Ready").getMessage())
                 .isEqualTo("True");
         assertThat(external.getStatus().getWorkloadLogins()).isEqualTo(WorkloadLogins.Shared);
         assertThat(external.getStatus().getSharded()).isEqualTo(profile.singleSlot() && !profile.clusterMode());
-        Resolution resolution = ExternalPolicies.resolve(external, LibraryWorkout.POLICY);
+        Resolution resolution = ExternalPolicies.resolve(external, LibraryWorkout.POLICY, LibraryWorkout.LIMITS);
         Acceptance verdict = ExternalPolicies.verdict(resolution);
         assertThat(verdict.isAccepted()).as(verdict.message()).isTrue();
         assertThat(verdict.warnings())
+                .filteredOn(warning -> !warning.contains("INFO"))
                 .hasSize(profile.disabled().contains("ROLE") ? 1 : 0)
                 .allMatch(warning -> warning.contains("does not have the ROLE command"));
 
         PolicyDocument document = resolution.document().orElseThrow().withGeneration(1);
         RedisDocuments documents = new RedisDocuments(CONNECTOR);
-        ClusterEndpoint endpoint = new ClusterEndpoint(
-                ExternalAddresses.nodes(external.getStatus(), NodeRole.Primary),
-                List.of(),
-                null,
-                SimulatedService.PASSWORD,
-                transport,
-                true);
-        try (Redtier redtier = library(document)) {
+        ClusterEndpoint endpoint = user.endpoint(external);
+        try (Redtier redtier = user.library(document, "catalog-0");
+                Redtier other = user.library(document, "catalog-1")) {
             LibraryWorkout.run(redtier, profile.equals(ELASTICACHE_SERVERLESS) ? 2_100 : 10);
-            documents.startGeneration(endpoint, "catalog:", "items", Duration.ofHours(1));
+            NearCacheWorkout near = new NearCacheWorkout(redtier, other);
+            near.changeInTheLibrary();
+            near.changeInTheOperator(documents, endpoint, document);
             eventually("the operator reads the instance's report")
                     .until(
                             () -> documents
@@ -177,13 +176,13 @@ class ManagedServicesIT {
         start(ELASTICACHE_SERVERLESS, ServerSocketFactory.getDefault());
         String lock = "locks: {payment: {lease: 10s}}";
 
-        ExternalRedis silent = observe("declared: {}");
+        ExternalRedis silent = user.observe("declared: {}");
         assertThat(silent.getStatus().getEvictionPolicy()).isNull();
         assertThat(silent.getStatus().getAppendOnly()).isNull();
         assertThat(condition(silent, "KeepsKeys").getStatus()).isEqualTo("Unknown");
         assertThat(rejection(silent, lock)).contains("does not report", "spec.declared.evictionPolicy");
 
-        ExternalRedis declared = observe("declared: {evictionPolicy: volatile-lru}");
+        ExternalRedis declared = user.observe("declared: {evictionPolicy: volatile-lru}");
         assertThat(condition(declared, "KeepsKeys").getReason()).isEqualTo("MayEvict");
         assertThat(rejection(declared, lock)).contains("volatile-lru");
     }
@@ -192,13 +191,13 @@ class ManagedServicesIT {
     void aQueueNeedsAnAppendOnlyFileOrDeclaredDurability() throws IOException {
         start(MEMORYDB, ServerSocketFactory.getDefault());
 
-        assertThat(rejection(observe("declared: {}"), "queues: {mail: {}}")).contains("spec.declared.durable");
+        assertThat(rejection(user.observe("declared: {}"), "queues: {mail: {}}")).contains("spec.declared.durable");
     }
 
     @Test
     void operatorAndLibraryNameTheMissingWaitCommand() throws IOException {
         start(REDIS_CLOUD, ServerSocketFactory.getDefault());
-        ExternalRedis external = observe(SAFE);
+        ExternalRedis external = user.observe(SAFE);
 
         assertThat(external.getStatus().getMissingCommands()).containsExactly("ROLE", "WAIT");
         assertThat(rejection(external, "locks: {payment: {lease: 10s, minReplicasAcked: 1}}"))
@@ -209,7 +208,7 @@ class ManagedServicesIT {
                 .orElseThrow()
                 .withGeneration(1));
         String acknowledged = new String(json, UTF_8).replaceAll("(\"minReplicasAcked\" ?: ?)0", "$11");
-        try (Redtier redtier = library(PolicyDocuments.read(acknowledged.getBytes(UTF_8)))) {
+        try (Redtier redtier = user.library(PolicyDocuments.read(acknowledged.getBytes(UTF_8)), "catalog-0")) {
             assertThatThrownBy(() -> redtier.lock("payment").tryAcquire("order"))
                     .hasMessageContainingAll("needs the WAIT command", "set minReplicasAcked to 0");
         }
@@ -219,12 +218,12 @@ class ManagedServicesIT {
     void aPublicCertificateForAnotherHostIsRejected() throws Exception {
         start(AZURE_OSS, publicCertificate("other.example.com"));
 
-        assertThat(condition(observe(SAFE), "Ready").getReason()).isEqualTo("CertificateRefused");
+        assertThat(condition(user.observe(SAFE), "Ready").getReason()).isEqualTo("CertificateRefused");
     }
 
     private void start(ServiceProfile simulated, ServerSocketFactory sockets) throws IOException {
-        profile = simulated;
         service = new SimulatedService(simulated, directory, sockets);
+        user = new ServiceUser(service, simulated, transport, directory);
     }
 
     /** Returns sockets with a certificate for this host alone, from a CA that is put into Java's trust store. */
@@ -250,46 +249,9 @@ class ManagedServicesIT {
                 .getServerSocketFactory();
     }
 
-    private ExternalRedis observe(String declared) {
-        ExternalRedis external = Serialization.unmarshal(
-                """
-                metadata: {namespace: shop, name: managed, uid: one, generation: 1}
-                spec: {mode: %s, endpoints: [{host: localhost, port: %s}], auth: {secretRef: {name: login}},
-                       tls: {enabled: %s}, %s}
-                """.formatted(
-                                profile.clusterMode() ? "Cluster" : "Standalone",
-                                service.port(),
-                                transport.tls().isPresent(),
-                                declared),
-                ExternalRedis.class);
-        ExternalAccess access = new ExternalAccess(
-                Optional.of(new ExternalAccess.Login(null, SimulatedService.PASSWORD)),
-                Optional.empty(),
-                Map.of(),
-                transport,
-                List.of());
-        Look look = new Observation(new Servers(CONNECTOR)).look(external, access, List.of(), user -> true);
-        external.setStatus(ExternalStatus.of(external, look, Instant.now()));
-        return external;
-    }
-
-    private Redtier library(PolicyDocument document) throws IOException {
-        Files.writeString(directory.resolve("shop.externalredis.managed.password"), SimulatedService.PASSWORD);
-        return Redtier.builder()
-                .document(document)
-                .bindingDirectory(directory)
-                .instanceName("catalog-0")
-                .commandTimeout(Duration.ofSeconds(10))
-                .build();
-    }
-
     private static String rejection(ExternalRedis external, String entries) {
         Acceptance verdict = ExternalPolicies.verdict(ExternalPolicies.resolve(external, entries));
         assertThat(verdict.isAccepted()).isFalse();
         return verdict.message();
-    }
-
-    private static Condition condition(ExternalRedis external, String type) {
-        return Conditions.find(external.getStatus().getConditions(), type).orElseThrow();
     }
 }

@@ -12,6 +12,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -25,8 +31,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /**
- * A real Redis behind a proxy that applies a {@link ServiceProfile}. The proxy replaces a restricted command with a
- * command that produces the service's reply, so replies keep their order and pass through unread.
+ * A stand-in for a managed service: a real Redis behind a proxy that applies a {@link ServiceProfile}. The proxy replaces a
+ * restricted command with a command that produces the service's reply, so replies keep their order and pass through unread.
  */
 final class SimulatedService implements AutoCloseable {
 
@@ -40,16 +46,16 @@ final class SimulatedService implements AutoCloseable {
     private final RedisProcess redis;
     private final ServerSocket listener;
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Set<String> received = ConcurrentHashMap.newKeySet();
+    private final Queue<List<String>> received = new ConcurrentLinkedQueue<>();
+    /** The hash of each guarded script, by the hash of its original source. */
+    private final Map<String, String> guardedHashes = new ConcurrentHashMap<>();
+
     private final Set<String> violations = ConcurrentHashMap.newKeySet();
 
     /** @param sockets with or without TLS */
     SimulatedService(ServiceProfile profile, Path directory, ServerSocketFactory sockets) throws IOException {
         this.profile = profile;
-        // Scripts do not pass the proxy.
-        String[] withoutMemory = {"--rename-command", "MEMORY", ""};
-        this.redis = RedisProcess.withPassword(
-                directory, PASSWORD, profile.disabled().contains("MEMORY") ? withoutMemory : new String[0]);
+        this.redis = RedisProcess.withPassword(directory, PASSWORD);
         this.listener = sockets.createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
         threads.execute(this::accept);
     }
@@ -63,6 +69,16 @@ final class SimulatedService implements AutoCloseable {
         return violations;
     }
 
+    /** Returns how many commands of clients had an argument that contains this text. */
+    long commandsWith(String text) {
+        return received.stream().filter(command -> command.stream().anyMatch(word -> word.contains(text))).count();
+    }
+
+    /** Connects to the server behind the proxy, which has no restrictions. */
+    Jedis backend() {
+        return redis.connect();
+    }
+
     /** Returns the commands that clients and their scripts have used. */
     Set<String> commands() {
         try (Jedis jedis = redis.connect()) {
@@ -71,7 +87,7 @@ final class SimulatedService implements AutoCloseable {
                     .filter(line -> line.startsWith("cmdstat_"))
                     .map(line -> line.split("[_|:]", -1)[1].toUpperCase(Locale.ROOT))
                     .filter(command -> !command.equals("ECHO"));
-            return Stream.concat(executed, received.stream()).collect(Collectors.toSet());
+            return Stream.concat(executed, received.stream().map(command -> command.getFirst().toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
         }
     }
 
@@ -114,7 +130,7 @@ final class SimulatedService implements AutoCloseable {
     private List<String> replaced(List<String> command) {
         String name = command.get(0).toUpperCase(Locale.ROOT);
         String full = command.size() == 1 ? name : name + " " + command.get(1).toUpperCase(Locale.ROOT);
-        received.add(name);
+        received.add(command);
         if (profile.disabled().contains(name) || profile.disabled().contains(full)) {
             return error("ERR unknown command '" + name + "'");
         }
@@ -124,6 +140,10 @@ final class SimulatedService implements AutoCloseable {
         }
         if (profile.singleSlot() && name.startsWith("EVAL")) {
             List<String> keys = command.subList(3, 3 + Integer.parseInt(command.get(2)));
+            if (keys.isEmpty() && profile.scripts().needsSlot()) {
+                violations.add("script without a key");
+                return error("ERR Lua scripts without any input keys are not supported");
+            }
             if (keys.stream().map(JedisClusterCRC16::getSlot).distinct().count() > 1) {
                 violations.add("script with " + keys.get(0));
                 return error("CROSSSLOT Keys in request don't hash to the same slot");
@@ -134,8 +154,28 @@ final class SimulatedService implements AutoCloseable {
             case "CLUSTER INFO" -> List.of("ECHO", "cluster_state:ok\r\n");
             case "CLUSTER SLOTS" -> List.of("EVAL", SLOTS, "0", Integer.toString(port()));
             case "CLUSTER SHARDS" -> List.of("EVAL", SHARDS, "0", Integer.toString(port()));
-            default -> command;
+            default -> name.startsWith("EVAL") ? guarded(name, command) : command;
         };
+    }
+
+    private List<String> guarded(String name, List<String> command) {
+        List<String> guarded = new ArrayList<>(command);
+        String script = command.get(1);
+        if (name.startsWith("EVALSHA")) {
+            guarded.set(1, guardedHashes.getOrDefault(script, script));
+        } else {
+            guarded.set(1, profile.scripts().applyTo(script, profile.infoSections()));
+            guardedHashes.put(sha1(script), sha1(guarded.get(1)));
+        }
+        return guarded;
+    }
+
+    private static String sha1(String source) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(source.getBytes(ISO_8859_1)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private String info() {
