@@ -5,6 +5,7 @@
 --      note, "" to start a new one
 -- Reply the generation: a new one is the server's time in microseconds, and larger than the one before where the clock
 -- stepped back, so that generations go on growing even where the key was lost.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 local generation = math.max(tonumber(redis.call('GET', KEYS[1]) or '0'), tonumber(redis.call('GET', KEYS[2]) or '0'))
 if ARGV[4] == '' then
   local time = redis.call('TIME')
@@ -17,7 +18,7 @@ local text = string.format('%.0f', generation)
 redis.call('PEXPIRE', KEYS[1], ARGV[1])
 redis.call('SET', KEYS[1], text, 'PX', ARGV[1])
 redis.call('SET', KEYS[2], text, 'PX', ARGV[1])
-if ARGV[2] ~= '' then
-  redis.call('PUBLISH', ARGV[2], ARGV[3] .. text)
+if ARGV[2] ~= '' and type(redis.pcall('PUBLISH', ARGV[2], ARGV[3] .. text)) == 'table' then
+  return {'@unsent', generation, ARGV[2], ARGV[3] .. text}
 end
 return generation

@@ -8,10 +8,13 @@
 -- Safe to repeat.
 local HOUR, RENEW_AFTER, TOUCHES = 3600000, 300000, 1000
 
--- The eviction policy, if Redis evicts and the cache may be purged.
-local info = ARGV[3] == '1' and redis.pcall('INFO', 'memory')
-local evicts = type(info) == 'string' and not string.find(info, '\nmaxmemory:0\r', 1, true)
-  and string.match(info, '\nmaxmemory_policy:%a+%-(%a+)')
+-- The eviction policy, if Redis evicts and the cache may be purged. A server that hides its policy from scripts may evict.
+local evicts = false
+if ARGV[3] == '1' then
+  local info = redis.pcall('INFO', 'memory')
+  local policy = type(info) == 'string' and string.match(info, '\nmaxmemory_policy:(%S+)')
+  evicts = not policy or not string.find(info, '\nmaxmemory:0\r', 1, true) and string.match(policy, '%-(%a+)')
+end
 
 local stored, copy = redis.call('GET', KEYS[1]), redis.call('GET', KEYS[2])
 local known, first, second = tonumber(ARGV[2]), stored and tonumber(stored), copy and tonumber(copy)
@@ -22,8 +25,9 @@ if of_tags then
 end
 local generation = known > 0 and math.max(found, known) or found
 local purges = false
-if evicts and (found == 0 or found < 0 and known ~= 0 and known ~= found) then
-  local time = redis.call('TIME')
+-- A server that refuses TIME has no purge to lose.
+local time = evicts and (found == 0 or found < 0 and known ~= 0 and known ~= found) and redis.pcall('TIME')
+if time and not time.err then
   local now = time[1] * 1000000 + time[2]
   purges = known ~= 0
   generation = purges and math.max(known + 1, now) or -now

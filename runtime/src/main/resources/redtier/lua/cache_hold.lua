@@ -5,6 +5,7 @@
 --      rejects the call, and keeps the value
 -- Reply 1
 -- Safe to repeat.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 local lease = redis.call('GET', KEYS[2]) or ''
 local writes = string.sub(lease, 1, 1) == 'w'
 local known = writes and string.find(lease, ARGV[1], 1, true)
@@ -26,7 +27,7 @@ else
   -- Who goes on and is not known had been away for so long that others may have stored what was before.
   redis.call('SET', KEYS[2], (ARGV[3] == '1' and 'w0:' or 'w1:') .. ARGV[1], 'PX', ARGV[2])
 end
-if ARGV[4] ~= '' then
-  redis.call('PUBLISH', ARGV[4], ARGV[5])
+if ARGV[4] ~= '' and type(redis.pcall('PUBLISH', ARGV[4], ARGV[5])) == 'table' then
+  return {'@unsent', 1, ARGV[4], ARGV[5]}
 end
 return 1

@@ -4,6 +4,7 @@
 -- ARGV 1 number of values, and to tell others: 2 channel, 3... messages
 -- Reply 1
 -- Safe to repeat.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 local values = tonumber(ARGV[1])
 if values > 0 then
   -- First, as a Redis that is full refuses a script whose first write may need memory.
@@ -17,6 +18,8 @@ for i, lease in ipairs(redis.call('MGET', unpack(KEYS, values + 1))) do
   end
 end
 for i = 3, #ARGV do
-  redis.call('PUBLISH', ARGV[2], ARGV[i])
+  if type(redis.pcall('PUBLISH', ARGV[2], ARGV[i])) == 'table' then
+    return {'@unsent', 1, ARGV[2], unpack(ARGV, i)}
+  end
 end
 return 1

@@ -8,6 +8,7 @@
 -- Reply 1 stored | 0 the lease is gone, nothing written | 2 refused for lack of memory | 3 the same for a put at maxmemory;
 --       after a check {that, allowance}
 -- Safe to repeat: who stored it finds the lease gone, and says that it was not stored.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 -- luacheck: read globals cache_room cache_replaces_in_place cache_write
 local refused, allowance = cache_room()
 refused = refused and not cache_replaces_in_place()
@@ -36,8 +37,9 @@ if lease == 'w' then
 elseif lease ~= '' then
   redis.call('DEL', KEYS[2])
 end
-if changed and ARGV[3] ~= '' then
-  redis.call('PUBLISH', ARGV[3], ARGV[4])
-end
 local outcome = full and 3 or refused and 2 or 1
-return allowance and {outcome, allowance} or outcome
+local reply = allowance and {outcome, allowance} or outcome
+if changed and ARGV[3] ~= '' and type(redis.pcall('PUBLISH', ARGV[3], ARGV[4])) == 'table' then
+  return {'@unsent', reply, ARGV[3], ARGV[4]}
+end
+return reply

@@ -9,6 +9,7 @@
 -- Reply {floor, newest version, tag, version, tag, version...}, oldest first, at most one page
 -- Message "@tags:<floor> <previous newest version> <new newest version> <tag>...", with consecutive versions
 -- Safe to repeat.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 local MAX_TAGS, PAGE, TTL = 50000, 2000, 2592000000
 local log, position, seen = KEYS[1], tonumber(ARGV[1]), tonumber(ARGV[3])
 local function text(number)
@@ -44,6 +45,7 @@ if floor == 0 or known > head or (position > floor and ARGV[2] ~= '' and score(A
   redis.call('ZADD', log, text(-floor), '@floor')
 end
 
+local message
 if #ARGV > 5 then
   -- At maxmemory, Redis rejects only the first write of a script, and only if that command can need memory.
   redis.call('PEXPIRE', log, text(TTL))
@@ -62,8 +64,7 @@ if #ARGV > 5 then
     redis.call('ZADD', log, text(-floor), '@floor')
   end
   if ARGV[5] ~= '' then
-    local versions = text(floor) .. ' ' .. text(previous) .. ' ' .. text(head)
-    redis.call('PUBLISH', ARGV[5], '@tags:' .. versions .. ' ' .. table.concat(ARGV, ' ', 6))
+    message = '@tags:' .. text(floor) .. ' ' .. text(previous) .. ' ' .. text(head) .. ' ' .. table.concat(ARGV, ' ', 6)
   end
 end
 if redis.call('PTTL', log) < TTL - 86400000 then
@@ -76,5 +77,8 @@ if position >= 0 and position < head then
   for i, part in ipairs(redis.call('ZRANGE', log, first, first + PAGE - 1, 'WITHSCORES')) do
     reply[i + 2] = i % 2 == 1 and part or tonumber(part)
   end
+end
+if message and type(redis.pcall('PUBLISH', ARGV[5], message)) == 'table' then
+  return {'@unsent', reply, ARGV[5], message}
 end
 return reply

@@ -5,6 +5,7 @@
 -- ARGV 1 ttl in ms, longer than that of any value, 2 channel or "" to tell nobody, 3 start of the message
 -- Reply 1
 -- Safe to repeat.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 local stored, copy = redis.call('GET', KEYS[1]) or '0', redis.call('GET', KEYS[2])
 local actual = tonumber(copy or '0')
 if not copy or string.sub(stored, 1, 1) ~= '0' then
@@ -17,7 +18,7 @@ local ttl = string.format('%.0f', math.max(tonumber(ARGV[1]), redis.call('PTTL',
 redis.call('PEXPIRE', KEYS[1], ttl)
 redis.call('SET', KEYS[2], string.format('%.0f', actual), 'PX', ttl)
 redis.call('SET', KEYS[1], text, 'PX', ttl)
-if ARGV[2] ~= '' then
-  redis.call('PUBLISH', ARGV[2], ARGV[3] .. text)
+if ARGV[2] ~= '' and type(redis.pcall('PUBLISH', ARGV[2], ARGV[3] .. text)) == 'table' then
+  return {'@unsent', 1, ARGV[2], ARGV[3] .. text}
 end
 return 1

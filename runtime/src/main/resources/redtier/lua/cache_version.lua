@@ -4,6 +4,7 @@
 --      5 rule, 6... the marker as for cache_room.lua
 -- Reply 1 stored | 0 there is a marker | 2 refused for lack of memory; after a check {that, allowance}
 -- Safe to repeat.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 -- luacheck: read globals cache_room cache_write
 local refused, allowance = cache_room()
 local head = ARGV[7] and redis.pcall('HGET', KEYS[1], '@redtier') or redis.pcall('GET', KEYS[1])
@@ -16,8 +17,9 @@ elseif not refused then
     return failure
   end
   outcome = stored and 1 or 2
-  if stored and ARGV[3] ~= '' then
-    redis.call('PUBLISH', ARGV[3], ARGV[4])
-  end
 end
-return allowance and {outcome, allowance} or outcome
+local reply = allowance and {outcome, allowance} or outcome
+if outcome == 1 and ARGV[3] ~= '' and type(redis.pcall('PUBLISH', ARGV[3], ARGV[4])) == 'table' then
+  return {'@unsent', reply, ARGV[3], ARGV[4]}
+end
+return reply

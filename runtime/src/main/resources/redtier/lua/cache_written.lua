@@ -5,6 +5,7 @@
 --      nothing if nothing is to be cached. The previous value is deleted under every rule, because the origin has changed
 -- Reply 1 stored | 0 nothing is cached | 2 refused for lack of memory; after a check {that, allowance}
 -- Safe to repeat: nothing is cached then.
+-- If the server refuses the message, the reply is as UnsentMessages describes.
 -- luacheck: read globals cache_room cache_write
 local refused, allowance = cache_room()
 local lease = redis.call('GET', KEYS[2]) or ''
@@ -29,8 +30,9 @@ if #others > 0 then
 else
   redis.call('DEL', KEYS[2])
 end
-if ARGV[3] ~= '' then
-  redis.call('PUBLISH', ARGV[3], ARGV[4])
-end
 local outcome = stored and 1 or refused and 2 or 0
-return allowance and {outcome, allowance} or outcome
+local reply = allowance and {outcome, allowance} or outcome
+if ARGV[3] ~= '' and type(redis.pcall('PUBLISH', ARGV[3], ARGV[4])) == 'table' then
+  return {'@unsent', reply, ARGV[3], ARGV[4]}
+end
+return reply

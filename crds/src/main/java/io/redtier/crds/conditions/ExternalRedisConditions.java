@@ -54,4 +54,16 @@ public interface ExternalRedisConditions {
         Reason NOT_REPORTED = TYPE.isUnknown(
                 "NotReported", "The server does not report its eviction policy. Set `spec.declared.evictionPolicy`.");
     }
+
+    interface ScriptsSupported {
+        ConditionType TYPE =
+                goodIfTrue("ScriptsSupported", "Whether scripts can call the commands that Redtier needs.");
+        Reason SUPPORTED = TYPE.isTrue("Supported", "The operator has found no restriction.");
+        Reason NO_TIME = TYPE.warning(
+                "NoTime",
+                "Scripts cannot call `TIME`, so only [some features](external-redis.md#commands-in-scripts) work.");
+        Reason MEMORY_HIDDEN = TYPE.warning(
+                "MemoryHidden",
+                "Scripts cannot read the memory usage with `INFO`, so caches leave no [reserve](memory-usage.md#the-reserve).");
+    }
 }

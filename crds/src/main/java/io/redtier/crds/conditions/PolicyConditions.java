@@ -31,6 +31,10 @@ public interface PolicyConditions {
                         "PersistenceRequired",
                         "The policy has a queue or a write-behind cache, but its Redis has no append-only file, or does not report one.")
                 .stalls();
+        Reason COMMAND_MISSING = TYPE.problem(
+                        "CommandMissing",
+                        "The policy has an entry that needs `TIME`, which the scripts of its ExternalRedis cannot call.")
+                .stalls();
         Reason CONFLICTED = TYPE.problem("Conflicted", "Another policy uses the same key prefix or entry name.")
                 .stalls();
         Reason WAITING_FOR_PROMOTION = TYPE.problem(

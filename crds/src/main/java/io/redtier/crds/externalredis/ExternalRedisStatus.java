@@ -41,7 +41,7 @@ public class ExternalRedisStatus {
     private Boolean sharded;
 
     @JsonPropertyDescription("Optional commands that the server does not have: ROLE, which reads from replicas need,"
-            + " and WAIT, which minReplicasAcked needs.")
+            + " and WAIT, which minReplicasAcked needs. Also TIME and INFO, if scripts cannot use them.")
     private List<String> missingCommands;
 
     @JsonPropertyDescription(
@@ -58,8 +58,8 @@ public class ExternalRedisStatus {
 
     @JsonPropertyDescription(
             "Conditions: Ready (the server is reachable, runs in the configured mode and has a supported version), "
-                    + "WorkloadsIsolated (no workload can access the keys of another workload) and KeepsKeys (the server evicts"
-                    + " no keys, so locks are safe).")
+                    + "WorkloadsIsolated (no workload can access the keys of another workload), KeepsKeys (the server evicts"
+                    + " no keys, so locks are safe) and ScriptsSupported (scripts can call TIME and INFO).")
     private List<Condition> conditions;
 
     @JsonPropertyDescription(

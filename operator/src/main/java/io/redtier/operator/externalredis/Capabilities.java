@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * What a primary can do, as found with commands that change nothing. Immutable.
  *
  * @param sharded whether it rejects a script whose keys are in different hash slots
- * @param missingCommands the optional commands that it does not have
+ * @param missingCommands the optional commands that it does not have, and the commands that its scripts cannot call
  */
 record Capabilities(boolean sharded, List<String> missingCommands) {
 
@@ -40,6 +40,11 @@ record Capabilities(boolean sharded, List<String> missingCommands) {
         // Waits for no replica, so it returns immediately.
         if (before.lacks("WAIT", error(() -> jedis.sendCommand(Command.WAIT, "0", "1")), shared)) {
             missing.add("WAIT");
+        }
+        for (ScriptProbe probe : ScriptProbe.values()) {
+            if (ScriptProbe.isMissing(probe.refusal(jedis), shared, before.missingCommands.contains(probe.name()))) {
+                missing.add(probe.name());
+            }
         }
         // A node of a Redis Cluster is not a proxy for shards.
         boolean sharded = external.getSpec().getMode() != Mode.Cluster

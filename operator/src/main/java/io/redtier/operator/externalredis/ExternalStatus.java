@@ -2,6 +2,7 @@ package io.redtier.operator.externalredis;
 
 import io.redtier.crds.conditions.ExternalRedisConditions.ExternalReady;
 import io.redtier.crds.conditions.ExternalRedisConditions.KeepsKeys;
+import io.redtier.crds.conditions.ExternalRedisConditions.ScriptsSupported;
 import io.redtier.crds.conditions.ExternalRedisConditions.WorkloadsIsolated;
 import io.redtier.crds.conditions.Listing;
 import io.redtier.crds.conditions.StatusCondition;
@@ -53,6 +54,7 @@ final class ExternalStatus {
             conditions.add(keepsKeys(
                     ExternalProperties.of(external.getSpec(), status).evictionPolicy(),
                     status.getEvictionPolicy() == null));
+            conditions.add(scriptsSupported(missing == null ? List.of() : missing));
         }
         Optional.ofNullable(status.getServer())
                 .flatMap(server -> EndOfSupport.ofExternal(server, now))
@@ -137,6 +139,21 @@ final class ExternalStatus {
                                         + " acl|setuser and acl|deluser")
                                 .orElse(""));
         };
+    }
+
+    private static StatusCondition scriptsSupported(List<String> missing) {
+        String memory =
+                "scripts cannot read the memory usage with INFO, so with noeviction, caches leave no reserve and can"
+                        + " take the memory that locks, rate limits and jobs need; keep caches on another Redis than these";
+        if (missing.contains("TIME")) {
+            return ScriptsSupported.NO_TIME.with(
+                    "scripts cannot call TIME, so rate limits, queues, write-behind, tags, fencing"
+                            + " tokens, purges and instance reports do not work; allow TIME, or use another Redis for them"
+                            + (missing.contains("INFO") ? ". Also, " + memory : ""));
+        }
+        return missing.contains("INFO")
+                ? ScriptsSupported.MEMORY_HIDDEN.with(memory)
+                : ScriptsSupported.SUPPORTED.with("the operator has found no restriction of TIME or INFO in scripts");
     }
 
     private static StatusCondition keepsKeys(String evictionPolicy, boolean declared) {

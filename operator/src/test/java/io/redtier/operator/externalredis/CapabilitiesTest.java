@@ -43,6 +43,23 @@ class CapabilitiesTest {
         assertThat(PLAIN.lacks("WAIT", error, false)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ERR The user executing the script can't run this command or subcommand",
+                "ERR ACL failure in script: User app has no permissions to run the 'time' command"
+            })
+    void aCommandThatIsForbiddenInScriptsIsMissingIfWorkloadsShareTheUser(String reply) {
+        assertThat(ScriptProbe.isMissing(Optional.of(reply), true, false)).isTrue();
+        assertThat(ScriptProbe.isMissing(Optional.of(reply), false, true)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScriptThatDidNotRunChangesNothing(boolean before) {
+        assertThat(ScriptProbe.isMissing(Optional.empty(), true, before)).isEqualTo(before);
+    }
+
     @Test
     void aDefiniteReplyReplacesThePreviousResult() {
         assertThat(PROXY.lacks("WAIT", Optional.empty(), true)).isFalse();

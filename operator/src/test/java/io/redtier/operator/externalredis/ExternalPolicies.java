@@ -63,7 +63,10 @@ final class ExternalPolicies {
 
     /** Returns the verdict on the RateLimitPolicy. */
     static Acceptance verdictOnLimits(Resolution resolution) {
-        return resolution.decisions().get(new PolicyId(PolicyKind.RATE_LIMIT, "shop", "limits")).acceptance();
+        return resolution
+                .decisions()
+                .get(new PolicyId(PolicyKind.RATE_LIMIT, "shop", "limits"))
+                .acceptance();
     }
 
     private static <T> T policy(String name, ExternalRedis external, String entries, Class<T> type) {

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redtier.runtime.Cache;
 import io.redtier.runtime.Decision;
 import io.redtier.runtime.DistributedSemaphore;
-import io.redtier.runtime.Permit;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.LockHandle;
 import io.redtier.runtime.NewJob;
+import io.redtier.runtime.Permit;
 import io.redtier.runtime.Queue;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.RequestAttributes;
@@ -92,12 +92,15 @@ final class LibraryWorkout {
             Decision first = redtier.limiter().check(limit, "alice", 1);
             assertThat(first.allowed() && !first.degraded()).as(limit).isTrue();
             // A window may end between two requests, but not twice.
-            assertThat(Stream.generate(() -> redtier.limiter().check(limit, "alice", 1)).limit(3).toList())
+            assertThat(Stream.generate(() -> redtier.limiter().check(limit, "alice", 1))
+                            .limit(3)
+                            .toList())
                     .as(limit)
                     .noneMatch(Decision::degraded)
                     .anyMatch(decision -> !decision.allowed());
         }
-        assertThat(Stream.generate(() -> redtier.limiter().check("reserved", "alice", 1)).limit(100))
+        assertThat(Stream.generate(() -> redtier.limiter().check("reserved", "alice", 1))
+                        .limit(100))
                 .allMatch(decision -> decision.allowed() && !decision.degraded());
         DistributedSemaphore slots = redtier.semaphore("slots");
         Permit permit = slots.tryAcquire("alice").orElseThrow();

@@ -15,21 +15,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.redtier.compiler.rules.Acceptance;
+import io.redtier.compiler.rules.ClusterId;
+import io.redtier.compiler.rules.Generations;
 import io.redtier.compiler.rules.Resolution;
-import io.redtier.crds.externalredis.ExternalAddresses;
 import io.redtier.crds.externalredis.ExternalRedis;
 import io.redtier.crds.externalredis.WorkloadLogins;
-import io.redtier.crds.rediscluster.NodeRole;
-import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.connection.Transport;
-import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.policy.model.ClusterEndpoint;
+import io.redtier.operator.policy.redis.EndpointBackoff;
+import io.redtier.operator.policy.redis.RedisDocumentSync;
 import io.redtier.operator.policy.redis.RedisDocuments;
 import io.redtier.operator.rediscluster.tls.GivenCertificates;
-import io.redtier.operator.status.Conditions;
 import io.redtier.operator.usage.ClusterSampler;
 import io.redtier.operator.usage.ClusterUsage;
 import io.redtier.operator.usage.KeyOwners;
@@ -40,7 +37,6 @@ import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
 import io.redtier.runtime.tls.PemContext;
-import io.redtier.testredis.Waits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,10 +47,9 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -104,9 +99,7 @@ class ManagedServicesIT {
     @ParameterizedTest
     @MethodSource("profiles")
     void policiesWorkWithTheDocumentedCommands(ServiceProfile profile) throws Exception {
-        start(
-                profile,
-                profile.equals(AZURE_OSS) ? publicCertificate("localhost") : ServerSocketFactory.getDefault());
+        start(profile, profile.equals(AZURE_OSS) ? publicCertificate("localhost") : ServerSocketFactory.getDefault());
         ExternalRedis external = user.observe(SAFE);
         assertThat(condition(external, "Ready").getStatus())
                 .as(condition(external, "Ready").getMessage())
@@ -116,6 +109,8 @@ class ManagedServicesIT {
         Resolution resolution = ExternalPolicies.resolve(external, LibraryWorkout.POLICY, LibraryWorkout.LIMITS);
         Acceptance verdict = ExternalPolicies.verdict(resolution);
         assertThat(verdict.isAccepted()).as(verdict.message()).isTrue();
+        Acceptance limits = ExternalPolicies.verdictOnLimits(resolution);
+        assertThat(limits.isAccepted()).as(limits.message()).isTrue();
         assertThat(verdict.warnings())
                 .filteredOn(warning -> !warning.contains("INFO"))
                 .hasSize(profile.disabled().contains("ROLE") ? 1 : 0)
@@ -124,6 +119,7 @@ class ManagedServicesIT {
         PolicyDocument document = resolution.document().orElseThrow().withGeneration(1);
         RedisDocuments documents = new RedisDocuments(CONNECTOR);
         ClusterEndpoint endpoint = user.endpoint(external);
+        storeAndRead(documents, endpoint, document);
         try (Redtier redtier = user.library(document, "catalog-0");
                 Redtier other = user.library(document, "catalog-1")) {
             LibraryWorkout.run(redtier, profile.equals(ELASTICACHE_SERVERLESS) ? 2_100 : 10);
@@ -149,6 +145,22 @@ class ManagedServicesIT {
                 .filteredOn(command -> !section.contains("`" + command + "`") && !section.contains("`" + command + " "))
                 .as("commands that docs/external-redis.md does not list")
                 .isEmpty();
+    }
+
+    private static void storeAndRead(RedisDocuments documents, ClusterEndpoint endpoint, PolicyDocument document) {
+        Clock clock = Clock.systemUTC();
+        RedisDocumentSync sync = new RedisDocumentSync(
+                KeySchema.policyKey(document.workload()),
+                documents,
+                new EndpointBackoff(clock, Duration.ofSeconds(1), Duration.ofSeconds(1)),
+                clock,
+                Duration.ZERO);
+        Map<ClusterId, ClusterEndpoint> endpoints = Map.of(new ClusterId("shop", "managed"), endpoint);
+        Map<ClusterId, String> problems = new TreeMap<>();
+        sync.write(endpoints, document, Generations.json(document), problems);
+
+        assertThat(sync.refresh(endpoints, problems)).hasSize(1);
+        assertThat(problems).isEmpty();
     }
 
     @Test
@@ -191,7 +203,8 @@ class ManagedServicesIT {
     void aQueueNeedsAnAppendOnlyFileOrDeclaredDurability() throws IOException {
         start(MEMORYDB, ServerSocketFactory.getDefault());
 
-        assertThat(rejection(user.observe("declared: {}"), "queues: {mail: {}}")).contains("spec.declared.durable");
+        assertThat(rejection(user.observe("declared: {}"), "queues: {mail: {}}"))
+                .contains("spec.declared.durable");
     }
 
     @Test
@@ -199,7 +212,7 @@ class ManagedServicesIT {
         start(REDIS_CLOUD, ServerSocketFactory.getDefault());
         ExternalRedis external = user.observe(SAFE);
 
-        assertThat(external.getStatus().getMissingCommands()).containsExactly("ROLE", "WAIT");
+        assertThat(external.getStatus().getMissingCommands()).containsExactly("ROLE", "WAIT", "INFO");
         assertThat(rejection(external, "locks: {payment: {lease: 10s, minReplicasAcked: 1}}"))
                 .contains("does not have the WAIT command");
 

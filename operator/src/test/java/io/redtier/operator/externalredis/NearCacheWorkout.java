@@ -29,21 +29,29 @@ record NearCacheWorkout(Redtier writer, Redtier reader) {
         AsyncCache<String> async = writer.asyncCache("near", String.class);
         succeeds("near", "put", key -> cache.put(key, "new"));
         succeeds("near", "putAll", key -> cache.putAll(Map.of(key, "new", "second", "new")));
-        succeeds("near", "asyncPut", key -> async.put(key, "new").toCompletableFuture().join());
+        succeeds("near", "asyncPut", key -> async.put(key, "new")
+                .toCompletableFuture()
+                .join());
         succeeds("near", "invalidate", cache::invalidate);
         succeeds("near", "invalidateKeys", key -> cache.invalidateAll(List.of("second", key)));
-        succeeds("near", "asyncInvalidate", key -> async.invalidate(key).toCompletableFuture().join());
+        succeeds("near", "asyncInvalidate", key -> async.invalidate(key)
+                .toCompletableFuture()
+                .join());
         succeeds("near", "tag", key -> cache.invalidateTags(key));
         succeeds("near", "purge", key -> cache.invalidateAll());
-        succeeds("near", "asyncPurge", key -> async.invalidateAll().toCompletableFuture().join());
-        succeeds("through", "write", key -> writer.cache("through", String.class).put(key, "new", (k, value) -> {}));
+        succeeds("near", "asyncPurge", key -> async.invalidateAll()
+                .toCompletableFuture()
+                .join());
+        succeeds(
+                "through", "write", key -> writer.cache("through", String.class).put(key, "new", (k, value) -> {}));
         responses();
     }
 
     /** Makes the calls of the sidecar's response cache. */
     private void responses() {
         CacheSteps<String> pages = writer.internals().cacheSteps("pages", String.class);
-        assertThat(((PolicySteps<String>) pages).versions().putIfAbsent("version", "1", HOUR)).isEqualTo("1");
+        assertThat(((PolicySteps<String>) pages).versions().putIfAbsent("version", "1", HOUR))
+                .isEqualTo("1");
         assertThat(pages.claim("page").lease().store("body", HOUR)).isTrue();
         assertThat(pages.find("page").value()).isEqualTo("body");
         succeeds("pages", "marker", key -> pages.put(key, "new", HOUR));
@@ -53,8 +61,11 @@ record NearCacheWorkout(Redtier writer, Redtier reader) {
     /** The operator repeats a purge that throws. */
     void changeInTheOperator(RedisDocuments documents, ClusterEndpoint endpoint, PolicyDocument document) {
         drops("near", "operatorPurge", key -> documents.startGeneration(endpoint, "catalog:", "near", HOUR));
-        drops("near", "operatorTag", key -> documents.invalidateTags(
-                endpoint, Map.of("near", document.caches().get("near")), TagNames.hashes(List.of(key))));
+        drops(
+                "near",
+                "operatorTag",
+                key -> documents.invalidateTags(
+                        endpoint, Map.of("near", document.caches().get("near")), TagNames.hashes(List.of(key))));
     }
 
     private void succeeds(String cache, String key, Predicate<String> change) {

@@ -77,11 +77,16 @@ class RestrictedScriptsIT {
                     "items:stored", () -> cache.put("stored", "value"),
                     "items:removed", () -> cache.invalidate("removed"),
                     "items!", cache::invalidateAll);
-            calls.forEach((message, call) -> assertThat(commands(message, call)).as(message).isEqualTo(expected));
-            assertThat(commands("items!", () -> documents.startGeneration(user.endpoint(external), "catalog:", "items", HOUR)))
+            calls.forEach((message, call) ->
+                    assertThat(commands(message, call)).as(message).isEqualTo(expected));
+            assertThat(commands(
+                            "items!",
+                            () -> documents.startGeneration(user.endpoint(external), "catalog:", "items", HOUR)))
                     .isEqualTo(expected);
             // The lock's key is in the acquisition, the release and the message.
-            assertThat(commands("payment:{order}", () -> redtier.lock("payment").acquire("order").close()))
+            assertThat(commands(
+                            "payment:{order}",
+                            () -> redtier.lock("payment").acquire("order").close()))
                     .isEqualTo(1 + expected);
         }
     }
@@ -119,7 +124,8 @@ class RestrictedScriptsIT {
             documents.startGeneration(user.endpoint(external), "catalog:", "items", HOUR);
             backend.del(GENERATION, KeySchema.generationCopyKey("catalog:", "items"));
 
-            eventually("the value is purged").until(() -> "new".equals(cache.get("42", key -> "new").value()));
+            eventually("the value is purged")
+                    .until(() -> "new".equals(cache.get("42", key -> "new").value()));
             assertThat(cache.get("42", key -> "newer").value()).isEqualTo("new");
         }
     }
@@ -162,7 +168,8 @@ class RestrictedScriptsIT {
                   items: {ttl: 1h, nearCache: {ttl: 1h}, loadLimit: {maxConcurrent: 10}}
                   through: {ttl: 1h, strategy: WriteThrough}
                 """ + LOCK;
-        assertThat(ExternalPolicies.verdict(ExternalPolicies.resolve(external, entries)).warnings())
+        assertThat(ExternalPolicies.verdict(ExternalPolicies.resolve(external, entries))
+                        .warnings())
                 .anySatisfy(warning -> assertThat(warning).contains("TIME", "purge"));
 
         try (Redtier redtier = library(external, entries);
@@ -171,7 +178,8 @@ class RestrictedScriptsIT {
             assertThat(cache.get("1", key -> "loaded").source()).isEqualTo(Lookup.Source.LOADED);
             assertThat(cache.putAll(Map.of("2", "stored", "3", "stored"))).isTrue();
             assertThat(cache.invalidate("3")).isTrue();
-            assertThat(redtier.cache("through", String.class).put("4", "written", (key, value) -> {})).isTrue();
+            assertThat(redtier.cache("through", String.class).put("4", "written", (key, value) -> {}))
+                    .isTrue();
             for (int i = 0; i < 2; i++) {
                 try (LockHandle held = redtier.lock("payment").acquire("order")) {
                     assertThat(held.fencingToken()).isEmpty();
@@ -181,7 +189,8 @@ class RestrictedScriptsIT {
                     .hasMessageContaining("not allowed from script");
 
             assertThat(backend.exists(GENERATION)).isFalse();
-            assertThat(Stream.of("1", "2", "3").map(key -> cache.get(key, any -> "new").value()))
+            assertThat(Stream.of("1", "2", "3")
+                            .map(key -> cache.get(key, any -> "new").value()))
                     .containsExactly("loaded", "stored", "new");
         }
     }
@@ -208,6 +217,11 @@ class RestrictedScriptsIT {
     }
 
     private Redtier library(ExternalRedis external, String entries) throws IOException {
-        return user.library(ExternalPolicies.resolve(external, entries).document().orElseThrow().withGeneration(1), "catalog-0");
+        return user.library(
+                ExternalPolicies.resolve(external, entries)
+                        .document()
+                        .orElseThrow()
+                        .withGeneration(1),
+                "catalog-0");
     }
 }

@@ -46,10 +46,13 @@ record ScriptRules(Set<String> refused, boolean needsSlot) {
      * @param infoSections the sections of INFO that the service has; empty for all
      */
     String applyTo(String source, Set<String> infoSections) {
-        return GUARD.formatted(table(refused), needsSlot, table(infoSections)).replace('\n', ' ') + "do " + source + "\nend";
+        return GUARD.formatted(table(refused), needsSlot, table(infoSections)).replace('\n', ' ') + "do " + source
+                + "\nend";
     }
 
     private static String table(Set<String> names) {
-        return names.stream().map(name -> name.toUpperCase(Locale.ROOT) + " = true").collect(Collectors.joining(", "));
+        return names.stream()
+                .map(name -> name.toUpperCase(Locale.ROOT) + " = true")
+                .collect(Collectors.joining(", "));
     }
 }

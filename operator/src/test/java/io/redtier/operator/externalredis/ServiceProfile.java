@@ -29,16 +29,37 @@ record ServiceProfile(
 
     static final ServiceProfile ELASTICACHE_SERVERLESS = serverless("ElastiCache Serverless", Set.of("MEMORY"));
     /** Two bug reports of February 2024 describe this service. AWS does not document the restriction. */
-    static final ServiceProfile WITHOUT_TIME = serverless("ElastiCache Serverless without TIME", Set.of("MEMORY", "TIME"));
+    static final ServiceProfile WITHOUT_TIME =
+            serverless("ElastiCache Serverless without TIME", Set.of("MEMORY", "TIME"));
 
-    static final ServiceProfile ELASTICACHE = new ServiceProfile("ElastiCache", false, false, AWS, Set.of(), UNLIMITED, ANY_COMMAND);
-    static final ServiceProfile MEMORYDB = new ServiceProfile("MemoryDB", true, true, AWS, Set.of(), UNLIMITED, ANY_COMMAND);
+    static final ServiceProfile ELASTICACHE =
+            new ServiceProfile("ElastiCache", false, false, AWS, Set.of(), UNLIMITED, ANY_COMMAND);
+    static final ServiceProfile MEMORYDB =
+            new ServiceProfile("MemoryDB", true, true, AWS, Set.of(), UNLIMITED, ANY_COMMAND);
     static final ServiceProfile AZURE_OSS = new ServiceProfile(
-            "Azure, OSS policy", true, true, Set.of("CONFIG", "ACL", "ROLE", "CLUSTER SHARDS"), Set.of(), UNLIMITED, NO_INFO);
+            "Azure, OSS policy",
+            true,
+            true,
+            Set.of("CONFIG", "ACL", "ROLE", "CLUSTER SHARDS"),
+            Set.of(),
+            UNLIMITED,
+            NO_INFO);
     static final ServiceProfile AZURE_ENTERPRISE = new ServiceProfile(
-            "Azure, Enterprise policy", false, true, Set.of("CONFIG", "ACL", "ROLE", "CLUSTER"), Set.of(), UNLIMITED, NO_INFO);
+            "Azure, Enterprise policy",
+            false,
+            true,
+            Set.of("CONFIG", "ACL", "ROLE", "CLUSTER"),
+            Set.of(),
+            UNLIMITED,
+            NO_INFO);
     static final ServiceProfile REDIS_CLOUD = new ServiceProfile(
-            "Redis Cloud, sharded", false, true, Set.of("ACL SETUSER", "ROLE", "WAIT", "CLUSTER"), Set.of(), UNLIMITED, NO_INFO);
+            "Redis Cloud, sharded",
+            false,
+            true,
+            Set.of("ACL SETUSER", "ROLE", "WAIT", "CLUSTER"),
+            Set.of(),
+            UNLIMITED,
+            NO_INFO);
     static final ServiceProfile REDIS_SOFTWARE = new ServiceProfile(
             "Redis Software", false, false, Set.of("ACL SETUSER", "ROLE", "CLUSTER"), Set.of(), UNLIMITED, NO_INFO);
 

@@ -11,17 +11,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -71,7 +71,9 @@ final class SimulatedService implements AutoCloseable {
 
     /** Returns how many commands of clients had an argument that contains this text. */
     long commandsWith(String text) {
-        return received.stream().filter(command -> command.stream().anyMatch(word -> word.contains(text))).count();
+        return received.stream()
+                .filter(command -> command.stream().anyMatch(word -> word.contains(text)))
+                .count();
     }
 
     /** Connects to the server behind the proxy, which has no restrictions. */
@@ -87,7 +89,9 @@ final class SimulatedService implements AutoCloseable {
                     .filter(line -> line.startsWith("cmdstat_"))
                     .map(line -> line.split("[_|:]", -1)[1].toUpperCase(Locale.ROOT))
                     .filter(command -> !command.equals("ECHO"));
-            return Stream.concat(executed, received.stream().map(command -> command.getFirst().toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
+            return Stream.concat(executed, received.stream().map(command -> command.getFirst()
+                            .toUpperCase(Locale.ROOT)))
+                    .collect(Collectors.toSet());
         }
     }
 

@@ -4,6 +4,7 @@ import io.redtier.runtime.document.ClusterEntry;
 import io.redtier.runtime.redis.cluster.ClusterExecutor;
 import io.redtier.runtime.redis.cluster.ClusterNodes;
 import io.redtier.runtime.redis.dispatch.PooledExecutor;
+import io.redtier.runtime.redis.dispatch.PublishingExecutor;
 import io.redtier.runtime.redis.reconnect.OutageLog;
 import io.redtier.runtime.redis.settings.Binding;
 import io.redtier.runtime.redis.settings.ConnectionSettings;
@@ -95,7 +96,7 @@ public final class Clients {
                 ? new ClusterExecutor(nodesOf, settings, nodes)
                 : new PooledExecutor(connections, settings, cluster.sharded());
         return new Client(
-                client(first, config, connections, executor),
+                client(first, config, connections, new PublishingExecutor(executor)),
                 primaries(connections, first, nodes),
                 connections instanceof SentinelConnections sentinels ? sentinels : null,
                 executor instanceof PooledExecutor single ? single : null,

@@ -55,6 +55,7 @@ public final class MemoryRedis implements AutoCloseable {
         commands.put("PUBLISH", args -> publish(args.get(0), args.get(1)));
         commands.put("EVAL", scripts::eval);
         commands.put("EVALSHA", scripts::evalSha);
+        commands.put("INFO", args -> "# Memory\r\nmaxmemory:0\r\nmaxmemory_policy:noeviction\r\n");
         commands.put("PING", args -> new Command.Status("PONG"));
         // Logging in, naming the connection: all are welcome.
         commands.put(

@@ -46,6 +46,7 @@ final class PolicyValidator {
         for (ClusterFacts cluster : usable) {
             problems.addAll(SafeKeeping.problems(policy.uses(), cluster));
             problems.addAll(ServerRequirements.problems(policy, cluster, inputs));
+            problems.addAll(ScriptRequirements.problems(policy, cluster, inputs));
             problems.addAll(tooFewReplicas(policy, cluster));
         }
         if (mayClaimPrefix) {
@@ -185,6 +186,9 @@ final class PolicyValidator {
 
     private static List<String> warnings(Policy policy, WorkloadInputs inputs) {
         List<String> warnings = new ArrayList<>(ServerRequirements.warnings(policy, inputs));
+        policy.clusters()
+                .forEach(id -> warnings.addAll(
+                        ScriptRequirements.warnings(policy, inputs.clusters().get(id))));
         warnings.addAll(RecoveryRisks.warnings(policy, inputs));
         for (ClusterUse use : policy.uses()) {
             ClusterFacts cluster = inputs.clusters().get(use.cluster());

@@ -105,6 +105,37 @@ class ExternalRedisRulesTest {
         assertRejected(acknowledged(2, "[WAIT]").published(before).resolve(), "shop/pay", Accepted.INVALID, "WAIT");
     }
 
+    @Test
+    void withoutTimeInScriptsOnlyAnEntryThatNewlyNeedsItIsRejected() {
+        Resolution fenced = lockWithout("[]", true).resolve();
+        Resolution plain = lockWithout("[TIME]", false).resolve();
+
+        Resolution after = lockWithout("[TIME]", true).published(fenced).resolve();
+
+        assertAccepted(plain, "shop/pay");
+        assertAccepted(after, "shop/pay");
+        assertThat(after.document().orElseThrow().revision())
+                .isEqualTo(fenced.document().orElseThrow().revision());
+        assertThat(Expectations.verdict(after, "shop/pay").warnings())
+                .anySatisfy(warning -> assertThat(warning).contains("spec.locks.payment", "TIME"));
+        assertRejected(
+                lockWithout("[TIME]", true).published(plain).resolve(),
+                "shop/pay",
+                Accepted.COMMAND_MISSING,
+                "spec.locks.payment");
+    }
+
+    private static Given lockWithout(String missingCommands, boolean fencing) {
+        return Given.catalog()
+                .external("shop", STANDALONE, "evictionPolicy: noeviction, missingCommands: " + missingCommands)
+                .with(cachePolicy("shop/pay", 1, """
+                        clusterRef: {kind: ExternalRedis, name: shop}
+                        targetRefs: [{kind: Deployment, name: catalog}]
+                        keyPrefix: "pay:"
+                        locks: {payment: {lease: 10s, fencing: %s}}
+                        """.formatted(fencing)));
+    }
+
     private static Given acknowledged(int replicas, String missingCommands) {
         String nodes =
                 "[{address: 'a:1', role: Primary}, {address: 'b:1', role: Replica}, {address: 'c:1', role: Replica}]";

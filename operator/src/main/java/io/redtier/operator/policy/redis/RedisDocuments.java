@@ -90,10 +90,12 @@ public class RedisDocuments {
     private static final Duration LONGEST_LOAD = Duration.ofDays(1);
 
     private final EndpointConnections connections;
+    private final PurgeScripts purges;
 
     @Inject
     public RedisDocuments(NodeConnector connector) {
         this.connections = new EndpointConnections(connector);
+        this.purges = new PurgeScripts(connections);
     }
 
     public RedisDocuments(OperatorConfig config) {
@@ -218,7 +220,7 @@ public class RedisDocuments {
                 List.of(KeySchema.generationKey(keyPrefix, cache), KeySchema.generationCopyKey(keyPrefix, cache));
         String life = Long.toString(longestLife(ttl).toMillis());
         List<String> arguments = List.of(life, KeySchema.nearChannel(keyPrefix), cache + "!", "");
-        connections.at(endpoint, keys, redis -> redis.eval(START_GENERATION, keys, arguments));
+        purges.run(endpoint, new LuaCall(START_GENERATION, keys, arguments));
     }
 
     /** Returns a time after which all current values of a cache with this TTL have expired. */
@@ -245,10 +247,9 @@ public class RedisDocuments {
      */
     public void invalidateTags(ClusterEndpoint endpoint, Map<String, CacheEntry> caches, long[] hashes) {
         TagCalls.Call log = TagCalls.invalidate(caches, hashes);
-        connections.at(endpoint, log.keys(), redis -> redis.eval(TAG_LOG, log.keys(), log.arguments()));
+        purges.run(endpoint, new LuaCall(TAG_LOG, log.keys(), log.arguments()));
         TagCalls.generations(caches)
-                .forEach(call -> connections.at(
-                        endpoint, call.keys(), redis -> redis.eval(TAG_GENERATION, call.keys(), call.arguments())));
+                .forEach(call -> purges.run(endpoint, new LuaCall(TAG_GENERATION, call.keys(), call.arguments())));
     }
 
     /** Runs scripts in order, on one connection for as long as their keys are on one Redis node. Returns their replies. */

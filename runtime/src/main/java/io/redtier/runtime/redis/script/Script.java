@@ -1,5 +1,6 @@
 package io.redtier.runtime.redis.script;
 
+import io.redtier.runtime.contract.UnsentMessages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,10 +14,12 @@ import java.util.HexFormat;
 public final class Script {
     private final byte[] source;
     private final byte[] sha;
+    private final boolean leavesMessages;
 
     private Script(byte[] source, byte[] sha) {
         this.source = source;
         this.sha = sha;
+        this.leavesMessages = UnsentMessages.areLeftBy(new String(source, StandardCharsets.UTF_8));
     }
 
     /**
@@ -66,6 +69,11 @@ public final class Script {
 
     public byte[] source() {
         return source;
+    }
+
+    /** Returns whether its reply can be {@link UnsentMessages}. */
+    public boolean leavesMessages() {
+        return leavesMessages;
     }
 
     public byte[] sha() {
