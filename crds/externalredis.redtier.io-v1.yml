@@ -843,8 +843,9 @@ spec:
               conditions:
                 description: 'Conditions: Ready (the server is reachable, runs in
                   the configured mode and has a supported version), WorkloadsIsolated
-                  (no workload can access the keys of another workload) and KeepsKeys
-                  (the server evicts no keys, so locks are safe).'
+                  (no workload can access the keys of another workload), KeepsKeys
+                  (the server evicts no keys, so locks are safe) and ScriptsSupported
+                  (scripts can call TIME and INFO).'
                 items:
                   properties:
                     lastTransitionTime:
@@ -891,7 +892,7 @@ spec:
               missingCommands:
                 description: 'Optional commands that the server does not have: ROLE,
                   which reads from replicas need, and WAIT, which minReplicasAcked
-                  needs.'
+                  needs. Also TIME and INFO, if scripts cannot use them.'
                 items:
                   type: string
                 type: array

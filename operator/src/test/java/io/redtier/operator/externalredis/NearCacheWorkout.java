@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 record NearCacheWorkout(Redtier writer, Redtier reader) {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration POLL = Duration.ofMillis(5);
 
     void changeInTheLibrary() {
         Cache<String> cache = writer.cache("near", String.class);
@@ -77,9 +78,10 @@ record NearCacheWorkout(Redtier writer, Redtier reader) {
         Cache<String> plain = reader.cache(name, String.class);
         Cache<String> cache = name.equals("near") ? plain.tagged(key) : plain;
         eventually("the near cache has " + key)
+                .pollInterval(POLL)
                 .until(() -> cache.get(key, any -> "old").source() == Lookup.Source.NEAR_HIT);
         change.accept(key);
-        eventually("the near cache drops " + key)
-                .until(() -> "new".equals(cache.get(key, any -> "new").value()));
+        eventually("the near cache drops " + key).pollInterval(POLL).until(() -> "new"
+                .equals(cache.get(key, any -> "new").value()));
     }
 }

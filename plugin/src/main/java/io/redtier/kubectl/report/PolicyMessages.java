@@ -12,7 +12,7 @@ final class PolicyMessages {
 
     private static final Set<String> SAFE_REASONS = Set.of("""
             Accepted QuotaExceeded TargetNotFound ClusterNotFound NotAllowed UnsafeEviction Conflicted WaitingForPromotion
-            PersistenceRequired WaitingForRevocation ScaledToZero RecoveryPurgeFailed
+            PersistenceRequired CommandMissing WaitingForRevocation ScaledToZero RecoveryPurgeFailed
             SourceStillInUse Enforced NotAccepted ClusterNotReady InstancesTooOld ServiceNotReady NotReported PodsReady
             NoReadyPods PodRejected ObjectRejected NoCallsYet NotInjected TargetPortIsNumber NotIntercepted SpecSuspend
             Resuming Suspended KeyPartNotSecret CredentialsExposed NotMarkedByApp ResponsesNotCached NamespaceOverBudget
