@@ -1,5 +1,7 @@
 package io.redtier.operator.policy.redis;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.operator.connection.NodeConnector;
 import io.redtier.operator.policy.model.ClusterEndpoint;
@@ -40,6 +42,23 @@ record EndpointConnections(NodeConnector connector) {
                 }
             }
         }
+    }
+
+    /** Runs a script. The texts in its reply are bytes. */
+    Object evalRaw(ClusterEndpoint endpoint, LuaCall call) {
+        return at(
+                endpoint,
+                call.keys(),
+                redis -> redis.eval(call.source().getBytes(UTF_8), bytes(call.keys()), bytes(call.arguments())));
+    }
+
+    /** Publishes a message about these keys. */
+    void publish(ClusterEndpoint endpoint, List<String> keys, byte[] channel, byte[] message) {
+        at(endpoint, keys, redis -> redis.publish(channel, message));
+    }
+
+    private static List<byte[]> bytes(List<String> texts) {
+        return texts.stream().map(text -> text.getBytes(UTF_8)).toList();
     }
 
     /** Translates an announced host name by asking the redirecting Redis node, because a DNS answer can be outdated. */

@@ -15,28 +15,19 @@ record PurgeScripts(EndpointConnections connections) {
     private static final Logger LOG = Logger.getLogger(PurgeScripts.class);
 
     void run(ClusterEndpoint endpoint, LuaCall call) {
-        Object reply = connections.at(
-                endpoint,
-                call.keys(),
-                redis -> redis.eval(call.source().getBytes(UTF_8), bytes(call.keys()), bytes(call.arguments())));
-        UnsentMessages.in(reply).ifPresent(unsent -> publish(endpoint, call.keys(), unsent));
+        UnsentMessages.in(connections.evalRaw(endpoint, call))
+                .ifPresent(unsent -> publish(endpoint, call.keys(), unsent));
     }
 
     /** A rejected message is no failure, because each retry would purge the cache again, and be rejected again. */
     private void publish(ClusterEndpoint endpoint, List<String> keys, UnsentMessages unsent) {
         try {
-            unsent.messages()
-                    .forEach(message ->
-                            connections.at(endpoint, keys, redis -> redis.publish(unsent.channel(), message)));
+            unsent.messages().forEach(message -> connections.publish(endpoint, keys, unsent.channel(), message));
         } catch (JedisDataException e) {
             LOG.warnf(
                     "%s rejected the message of a purge, so near caches may serve purged values until their ttl ends;"
                             + " allow the operator's user to publish on the channel %s (%s)",
                     endpoint.host(), new String(unsent.channel(), UTF_8), Brief.quote(e.getMessage()));
         }
-    }
-
-    private static List<byte[]> bytes(List<String> texts) {
-        return texts.stream().map(text -> text.getBytes(UTF_8)).toList();
     }
 }
