@@ -111,6 +111,21 @@ class RestrictedScriptsIT {
         }
     }
 
+    @Test
+    void aChangeThatNearCachesCannotReceiveFails() throws IOException {
+        ExternalRedis external = start(ELASTICACHE_SERVERLESS);
+        try (Redtier redtier = library(external, NEAR_CACHE);
+                Jedis backend = service.backend()) {
+            Cache<String> cache = redtier.cache("items", String.class);
+            assertThat(cache.put("1", "value")).isTrue();
+
+            backend.aclSetUser("default", "-publish");
+
+            assertThat(cache.put("2", "value")).isFalse();
+            assertThat(cache.invalidateAll(List.of("3", "4"))).isFalse();
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("withoutMemory")
     void aPurgeSurvivesTheEvictionOfItsRecords(ServiceProfile profile) throws IOException {
