@@ -1,97 +1,79 @@
-// The counters of all instances, added up, and what they gained lately.
+// Adds up the figures of all instances.
 
-const WINDOW_MS = 60_000;
-const KEPT_MS = 120_000;
-// These say how much there is now, of the same thing in every instance.
-const LEVELS = new Set(['redtier.queue.depth', 'redtier.queue.age', 'redtier.cache.pending', 'redtier.cache.dead']);
+const WINDOW_SECONDS = 60;
 
-const key = (meter, subject, result) => `${meter}|${subject}|${result}`;
+/**
+ * @typedef {{at: number, counts?: Record<string, number>, outage?: boolean}} Second
+ * @typedef {{instance: string, at: number, generation: number, timeline?: Second[],
+ *   meters: Record<string, Record<string, Record<string, number>>>}} Report
+ */
 
 export class History {
-  #seen = new Map();      // by instance: its last figures
-  #samples = [];          // {at, totals}, oldest first
-  #subjects = new Map();  // by meter: what it is about
+  /** @type {Map<string, Report>} The last report of each instance. It outlasts an outage, during which only one reports. */
+  #reports = new Map();
+  /** @type {Report[]} */
+  #current = [];
+  #now = 0;
 
-  /** Takes in an answer of /figures. */
-  add(instances, at, redisAvailable) {
-    const totals = new Map(this.#samples.at(-1)?.totals);
-    for (const figures of instances) {
-      const before = this.#seen.get(figures.instance);
-      if (before && before.at >= figures.at) continue;  // another instance answered, which heard of this one earlier
-      const levels = new Map();
-      const now = this.#flat(figures.meters, levels);
-      for (const [name, value] of now) {
-        const earlier = before?.values.get(name) ?? 0;
-        const gain = value >= earlier ? value - earlier : value;  // it was restarted under its old name
-        totals.set(name, (totals.get(name) ?? 0) + gain);
-        // What an instance counted before it was heard of did not happen just now.
-        // Without Redis, other instances report late. Their counts are spread over the time since their last report.
-        for (const sample of this.#samples) {
-          const share = before ? Math.max(0, (sample.at - before.heard) / (at - before.heard)) : 1;
-          if (share > 0) sample.totals.set(name, (sample.totals.get(name) ?? 0) + gain * share);
-        }
-      }
-      this.#seen.set(figures.instance, {at: figures.at, heard: at, values: now, levels});
+  /**
+   * Takes in an answer of /figures.
+   * @param {{at: number, instances: Report[]}} figures
+   */
+  add({at, instances}) {
+    this.#now = Math.floor(at / 1000);
+    this.#current = instances;
+    for (const report of instances) {
+      // Another instance may have answered, which heard of this one earlier.
+      if (report.at >= (this.#reports.get(report.instance)?.at ?? 0)) this.#reports.set(report.instance, report);
     }
-    // What is 0 is not sent.
-    for (const name of totals.keys()) if (LEVELS.has(name.split('|')[0])) totals.set(name, 0);
-    for (const {instance} of instances) {
-      this.#seen.get(instance).levels.forEach((value, name) => totals.set(name, Math.max(value, totals.get(name) ?? 0)));
+    for (const [name, report] of this.#reports) {
+      if (at - report.at > 1000 * WINDOW_SECONDS && !instances.includes(report)) this.#reports.delete(name);
     }
-    this.#samples.push({at, totals, redisAvailable});
-    while (at - this.#samples[0].at > KEPT_MS) this.#samples.shift();
-  }
-
-  #flat(meters, levels) {
-    const values = new Map();
-    for (const [meter, subjects] of Object.entries(meters)) {
-      for (const [subject, results] of Object.entries(subjects)) {
-        if (!this.#subjects.has(meter)) this.#subjects.set(meter, new Set());
-        this.#subjects.get(meter).add(subject);
-        for (const [result, value] of Object.entries(results)) {
-          (LEVELS.has(meter) ? levels : values).set(key(meter, subject, result), value);
-        }
-      }
-    }
-    return values;
   }
 
   /** The names that a meter counts, such as those of all caches. */
-  subjects(meter) { return [...(this.#subjects.get(meter) ?? [])].sort(); }
-
-  /** What was counted since the instances started; of results that are added up. */
-  total(meter, subject, ...results) { return sum(this.#samples.at(-1), meter, subject, results); }
-
-  /** What was counted in the last minute. */
-  lately(meter, subject, ...results) {
-    const last = this.#samples.at(-1);
-    const first = this.#samples.find(sample => last.at - sample.at <= WINDOW_MS);
-    return sum(last, meter, subject, results) - sum(first, meter, subject, results);
+  subjects(meter) {
+    return [...new Set(this.#reports.values().flatMap(report => Object.keys(report.meters[meter] ?? {})))].sort();
   }
 
-  /** Returns the periods in which Redis was unavailable. */
+  /** What was counted since the instances started; of results that are added up. */
+  total(meter, subject, ...results) {
+    return sum(this.#reports.values().flatMap(report => results.map(result => report.meters[meter]?.[subject]?.[result] ?? 0)));
+  }
+
+  /** How much there is now of something that all instances see, such as the jobs in a queue. */
+  level(meter, subject, state) {
+    return Math.max(0, ...this.#current.map(report => report.meters[meter]?.[subject]?.[state] ?? 0));
+  }
+
+  /** A count of the timeline, in the last minute. */
+  lately(name) { return count(this.#seconds().filter(second => second.at > this.#now - WINDOW_SECONDS), name); }
+
+  /** A count of the timeline, for each complete second of the last minute. */
+  series(name) {
+    const seconds = Map.groupBy(this.#seconds(), second => second.at);
+    return Array.from({length: WINDOW_SECONDS + 1}, (_, i) => this.#now - WINDOW_SECONDS - 1 + i)
+      .map(at => ({at, value: count(seconds.get(at) ?? [], name)}));
+  }
+
+  /** Returns the periods of the last minute in which an instance could not use Redis. */
   outages() {
     const periods = [];
-    this.#samples.forEach((sample, i) => {
-      if (sample.redisAvailable || i === 0) return;
-      const from = this.#samples[i - 1].at;
-      if (periods.at(-1)?.to === from) periods.at(-1).to = sample.at;
-      else periods.push({from, to: sample.at});
-    });
+    // The charts end with the last complete second, and must show an outage immediately.
+    const times = this.#seconds().filter(second => second.outage).map(second => Math.min(second.at, this.#now - 1)).sort((a, b) => a - b);
+    for (const at of times) {
+      if (periods.at(-1)?.to >= at - 1) periods.at(-1).to = at;
+      else periods.push({from: at - 1, to: at});
+    }
     return periods;
   }
 
-  /** For each sample but the first ones what `measure` makes of what was counted in the three before it. */
-  series(measure) {
-    return this.#samples.slice(3).map((sample, i) => {
-      const earlier = this.#samples[i];
-      const gain = (meter, subject, ...results) =>
-        sum(sample, meter, subject, results) - sum(earlier, meter, subject, results);
-      return {at: sample.at, value: measure(gain, (sample.at - earlier.at) / 1000)};
-    });
+  /** @returns {Second[]} */
+  #seconds() {
+    return [...this.#reports.values()].flatMap(report => report.timeline ?? [])
+      .filter(second => second.at >= this.#now - WINDOW_SECONDS - 1);
   }
 }
 
-function sum(sample, meter, subject, results) {
-  return results.reduce((all, result) => all + (sample.totals.get(key(meter, subject, result)) ?? 0), 0);
-}
+const sum = numbers => numbers.reduce((all, number) => all + number, 0);
+const count = (seconds, name) => sum(seconds.map(second => second.counts?.[name] ?? 0));

@@ -1,40 +1,32 @@
-// Asks for the figures of all instances once a second, and shows them. What comes from elsewhere becomes text, never markup.
+// Keeps asking for the figures of all instances, and shows them.
 
+import {drawLines} from './chart.js';
+import {at, fill, write} from './elements.js';
 import {History} from './history.js';
-import {drawBar, drawLines} from './chart.js';
+import {offerSimulations} from './simulations.js';
+import {availability, counted, millis, percent, whole} from './words.js';
 
-const EVERY_MS = 1000;
+const BETWEEN_REQUESTS_MS = 400, LONGEST_WAIT_MS = 3000;
 const HITS = ['hit', 'negative_hit', 'near_hit', 'stale'];
 const LOADS = ['load', 'bulk_miss', 'bypass'];
 const SHARED = ['shared', 'stampede_averted'];
-const CALLS = 'redtier.cache.calls', DECISIONS = 'redtier.limit.decisions', LOCKS = 'redtier.lock.calls';
+const CALLS = 'redtier.cache.calls', DECISIONS = 'redtier.limit.decisions', LOCKS = 'redtier.lock.calls', DEPTH = 'redtier.queue.depth';
 
 const history = new History();
 let policies = [];
-const at = id => document.getElementById(id);
-const whole = number => Math.round(number).toLocaleString('en');
-const percent = share => `${(100 * share).toFixed(share > 0.99 && share < 1 ? 2 : 0)} %`;
-const millis = seconds => `${(1000 * seconds).toFixed(seconds < 0.01 ? 2 : 0)} ms`;
 
 function show(figures) {
-  history.add(figures.instances, performance.now(), Object.values(figures.clusters).every(Boolean));
+  history.add(figures);
   policies = figures.policies;
-  at('summary').textContent = summary(figures);
+  const {text, bad} = availability(figures.clusters), names = figures.instances.map(each => each.instance);
+  write(at('summary'), text, bad);
+  write(at('instances'), `${counted(names.length, 'instance reports', 'instances report')}: ${names.join(', ')}`);
   showTraffic();
-  showCaches();
   showLatency();
   showLimits();
-  rows('locks', names('lock', LOCKS), lock => {
-    const waits = history.total('redtier.lock.wait', lock, 'count');
-    return [lock, history.total(LOCKS, lock, 'acquired'), bad(history.total(LOCKS, lock, 'contended')),
-      waits ? millis(history.total('redtier.lock.wait', lock, 'count seconds') / waits) : '–'];
-  });
-  rows('queues', names('queue', 'redtier.queue.depth'), queue => {
-    const depth = state => history.total('redtier.queue.depth', queue, state);
-    return [queue, depth('waiting'), depth('running'), depth('delayed'), bad(depth('dead'))];
-  });
+  showTables();
   showPolicies(figures);
-  showTroubles(figures.troubles);
+  offerSimulations(figures.troubles);
 }
 
 /** All that policies define, and all that a meter has counted. */
@@ -43,149 +35,78 @@ function names(kind, meter) {
   return [...new Set([...defined, ...history.subjects(meter)])].sort();
 }
 
-function summary({instances, clusters}) {
-  const silent = Object.keys(clusters).filter(name => !clusters[name]);
-  const who = instances.length === 1 ? '1 instance' : `${instances.length} instances`;
-  return `${who}: ${instances.map(each => each.instance).join(', ')}. `
-    + (silent.length ? `Redis ${silent.join(', ')} is unavailable, and the shop keeps serving.` : 'Redis is available.');
-}
-
-/**
- * Returns the figures of the product cache.
- * @param {(meter: string, subject: string, ...results: string[]) => number} count
- */
-function products(count) {
-  const of = (...results) => count(CALLS, 'products', ...results);
-  // No request waits for a refresh.
-  const requests = Math.max(0, of(...HITS, ...LOADS, 'shared', 'rejected') - of('refresh'));
-  return {requests, queries: of('load', 'bypass'), hits: of(...HITS), shared: of(...SHARED), rejected: of('rejected')};
-}
-
 function showTraffic() {
-  const {requests, queries, hits, shared, rejected} = products((...what) => history.lately(...what));
-  at('requests').textContent = whole(requests);
-  at('queries').textContent = whole(queries);
-  at('hit-rate').textContent = requests > 0 ? percent(hits / requests) : '–';
-  at('shared').textContent = whole(shared);
-  at('rejected-loads').textContent = whole(rejected);
-  const lines = ['requests', 'queries'].map(figure => (
-    {points: history.series((gain, seconds) => products(gain)[figure] / seconds), bad: figure === 'queries'}));
-  drawLines(at('traffic-chart'), `${whole(requests)} requests and ${whole(queries)} database queries in the last minute`,
-    lines, 240, history.outages());
-}
-
-function showCaches() {
-  rows('caches', history.subjects(CALLS), cache => [cache, history.total(CALLS, cache, ...HITS),
-    history.total(CALLS, cache, ...LOADS), history.total(CALLS, cache, ...SHARED)]);
+  const reads = history.lately('reads'), queries = history.lately('queries');
+  write(at('requests'), whole(reads));
+  write(at('queries'), whole(queries));
+  write(at('hit-rate'), percent(history.lately('hits'), reads));
+  write(at('shared'), whole(history.lately('shared')));
+  write(at('rejected-loads'), whole(history.lately('rejectedLoads')));
+  drawLines(at('traffic-chart'), `${whole(reads)} reads and ${whole(queries)} database queries in the last minute`,
+    [{points: history.series('reads')}, {points: history.series('queries'), bad: true}], 170, history.outages());
 }
 
 function showLatency() {
-  const hit = mean('shop.reads', ['hit', 'stale']), miss = mean('shop.reads', ['miss', 'bypass']);
-  const longest = Math.max(hit ?? 0, miss ?? 0);
+  const hit = meanRead('hit'), miss = meanRead('miss');
   for (const [id, time] of [['with-tier', hit], ['without-tier', miss]]) {
-    drawBar(at(id), time === null ? 'no reads yet' : millis(time), time === null ? 0 : time / longest);
+    const [text, bar] = at(id).children;
+    write(text, time ? millis(time) : 'no reads yet');
+    bar.style.width = `${time && 100 * time / Math.max(hit, miss)}%`;
   }
 }
 
-/** Of the last minute, or since the start where there was nothing in it. */
-function mean(meter, results) {
-  const seconds = results.map(result => `${result} seconds`);
-  for (const count of [history.lately, history.total]) {
-    const times = count.call(history, meter, 'products', ...results);
-    if (times > 0) return count.call(history, meter, 'products', ...seconds) / times;
-  }
-  return null;
+/** In seconds; 0 without such reads. */
+function meanRead(source) {
+  const reads = history.total('shop.reads', 'products', source);
+  return reads && history.total('shop.reads', 'products', `${source} seconds`) / reads;
 }
 
 function showLimits() {
-  const limits = history.subjects(DECISIONS);
-  const all = (count, result) => limits.reduce((sum, limit) => sum + count(DECISIONS, limit, result), 0);
-  const rejected = all((...what) => history.lately(...what), 'rejected');
-  at('rejected').textContent = whole(rejected);
-  const lines = ['allowed', 'rejected'].map(result => (
-    {points: history.series((gain, seconds) => all(gain, result) / seconds), bad: result === 'rejected'}));
-  drawLines(at('limits-chart'), `Allowed and rejected requests per second; ${whole(rejected)} rejected in the last minute`, lines, 130);
-  rows('limits', names('limit', DECISIONS), limit =>
-    [limit, history.total(DECISIONS, limit, 'allowed'), bad(history.total(DECISIONS, limit, 'rejected'))]);
-}
-
-function showPolicies({generation, revision, instances}) {
-  const same = instances.filter(instance => instance.generation === generation).length;
-  at('revision').textContent = generation === 0
-    ? 'None: products come from PostgreSQL, nothing is limited, and payments are rejected.'
-    : `Revision ${revision}, generation ${generation}, in ${same} of ${instances.length} instances.`;
-  rows('policies', policies, ({name, kind, rule, policy}) => [name, kind, rule, policy]);
+  const allowed = whole(history.lately('allowed')), rejected = whole(history.lately('rejected'));
+  write(at('allowed'), allowed);
+  write(at('rejected'), rejected);
+  drawLines(at('limits-chart'), `${allowed} requests allowed and ${rejected} rejected in the last minute`,
+    [{points: history.series('allowed')}, {points: history.series('rejected'), bad: true}], 130, history.outages());
 }
 
 /** A number that is shown as a warning unless it is 0. */
 const bad = number => ({number, bad: number > 0});
 
-function rows(id, items, cells) {
-  const made = items.map(item => {
-    const row = document.createElement('tr');
-    cells(item).forEach((cell, column) => {
-      const made = document.createElement(column === 0 ? 'th' : 'td');
-      if (column === 0) made.scope = 'row';
-      const number = cell?.number ?? cell;
-      made.textContent = typeof number === 'number' ? whole(number) : number;
-      if (typeof number === 'number') made.classList.add('number');
-      if (cell?.bad) made.classList.add('bad');
-      row.append(made);
-    });
-    return row;
-  });
-  if (!made.length) {
-    const row = document.createElement('tr'), cell = document.createElement('td');
-    cell.textContent = 'none yet';
-    cell.colSpan = at(id).parentElement.tHead.rows[0].cells.length;
-    row.append(cell);
-    made.push(row);
-  }
-  at(id).replaceChildren(...made);
+function showTables() {
+  fill('caches', history.subjects(CALLS).map(cache =>
+    [cache, ...[HITS, LOADS, SHARED].map(results => history.total(CALLS, cache, ...results))]));
+  fill('limits', names('limit', DECISIONS).map(limit =>
+    [limit, history.total(DECISIONS, limit, 'allowed', 'shadow_rejected'), bad(history.total(DECISIONS, limit, 'rejected'))]));
+  fill('locks', names('lock', LOCKS).map(lock => {
+    const waits = history.total('redtier.lock.wait', lock, 'count');
+    return [lock, history.total(LOCKS, lock, 'acquired'), bad(history.total(LOCKS, lock, 'contended')),
+      waits ? millis(history.total('redtier.lock.wait', lock, 'count seconds') / waits) : '–'];
+  }));
+  fill('queues', names('queue', DEPTH).map(queue => {
+    const depth = state => history.level(DEPTH, queue, state);
+    return [queue, depth('waiting'), depth('running'), depth('delayed'), bad(depth('dead'))];
+  }));
 }
 
-const buttons = [...document.querySelectorAll('[data-trouble]')];
-
-function showTroubles(allowed) {
-  at('no-troubles').hidden = allowed.length > 0;
-  buttons.forEach(button => { button.parentElement.hidden = !allowed.includes(button.dataset.trouble); });
+function showPolicies({generation, revision, instances}) {
+  const same = instances.filter(instance => instance.generation === generation).length;
+  write(at('revision'), generation === 0
+    ? 'None: products come from PostgreSQL, nothing is limited, and payments are rejected.'
+    : `Revision ${revision}, generation ${generation}, in ${same} of ${counted(instances.length, 'instance')}.`);
+  fill('policies', policies.map(({name, kind, rule, policy}) => [name, kind, rule, policy]));
 }
-
-async function cause(button) {
-  if (button.ariaDisabled === 'true') return;
-  buttons.forEach(each => { each.ariaDisabled = 'true'; });
-  at('outcome').textContent = `${button.textContent}: running…`;
-  try {
-    const response = await fetch(`admin/trouble/${button.dataset.trouble}`, {method: 'POST'});
-    const answer = await response.json();
-    at('outcome').textContent = `${button.textContent}: ${response.ok ? outcome(answer) : answer.detail}`;
-  } catch (failure) {
-    at('outcome').textContent = `${button.textContent}: the shop did not answer (${failure.message}).`;
-  } finally {
-    buttons.forEach(each => { each.ariaDisabled = 'false'; });
-  }
-}
-
-function outcome({requests, millis: time, slowest, statuses, sources}) {
-  const count = (of, ...names) => names.reduce((all, name) => all + (of[name] ?? 0), 0);
-  const fine = count(statuses, '200'), refused = count(statuses, '429');
-  const failed = requests - fine - refused;
-  return `${whole(requests)} requests in ${whole(time)} ms, the slowest took ${whole(slowest)} ms. `
-    + `Cache hits: ${whole(count(sources, 'hit', 'stale'))}, misses: ${whole(count(sources, 'miss', 'bypass'))}`
-    + (refused ? `, rejected with 429: ${whole(refused)}` : '') + '. '
-    + (failed ? `${whole(failed)} failed.` : 'None failed.');
-}
-
-buttons.forEach(button => button.addEventListener('click', () => cause(button)));
 
 async function follow() {
   try {
-    const response = await fetch('figures');
+    const response = await fetch('figures', {signal: AbortSignal.timeout(LONGEST_WAIT_MS)});
     if (!response.ok) throw new Error(`status ${response.status}`);
     show(await response.json());
+    document.body.classList.remove('outdated');
   } catch (failure) {
-    at('summary').textContent = `The shop does not answer (${failure.message}); trying again.`;
+    const reason = failure.name === 'TimeoutError' ? `within ${LONGEST_WAIT_MS / 1000} s` : `(${failure.message})`;
+    write(at('summary'), `The shop does not answer ${reason}, so the figures are outdated. Trying again.`, true);
+    document.body.classList.add('outdated');
   }
-  setTimeout(follow, EVERY_MS);
+  setTimeout(follow, BETWEEN_REQUESTS_MS);
 }
 follow();

@@ -11,5 +11,5 @@ import org.junit.platform.suite.api.Suite;
 @SelectPackages("io.redtier.sample")
 @IncludeClassNamePatterns(OwnSetupSuite.CLASSES)
 class OwnSetupSuite {
-    static final String CLASSES = ".*\\.(AnswerTimeLimit|Chart|WithoutPolicy)IT";
+    static final String CLASSES = ".*\\.(AnswerTimeLimit|Chart|PagePause|WithoutPolicy)IT";
 }

@@ -67,6 +67,7 @@ class PageBrowserIT {
 
     /** With the keyboard, as those do who have no mouse; again where a busy machine spoilt the outcome. */
     private void press(String trouble, String outcome) {
+        String result = "[data-trouble=" + trouble + "] ~ .outcome";
         eventually("the outcome of " + trouble).untilAsserted(() -> {
             browser.evaluate("document.querySelector('[data-trouble=" + trouble + "]').focus()");
             Map<String, Object> enter =
@@ -74,8 +75,8 @@ class PageBrowserIT {
             browser.call("Input.dispatchKeyEvent", with(enter, "keyDown"));
             browser.call("Input.dispatchKeyEvent", with(enter, "keyUp"));
             eventually("the end of " + trouble)
-                    .untilAsserted(() -> assertThat(browser.text("#outcome")).doesNotContain("running"));
-            assertThat(browser.text("#outcome")).containsPattern(outcome).contains("None failed");
+                    .untilAsserted(() -> assertThat(browser.text(result)).doesNotContain("Running"));
+            assertThat(browser.text(result)).containsPattern(outcome).doesNotContain("failed");
         });
     }
 
@@ -98,28 +99,29 @@ class PageBrowserIT {
     @Test
     void eachButtonShowsAProtectionAtWorkAndMovesTheFigures() throws IOException {
         long hits = number("caches", "products", 1);
-        press("visitors", "1,000 requests in");
+        press("visitors", "Warm cache\\s+1,000 requests, 0 database queries");
         eventually("hits")
                 .untilAsserted(() -> assertThat(number("caches", "products", 1)).isGreaterThan(hits));
 
         long loads = number("caches", "products", 2);
-        press("expire", "misses: \\d+");
+        press("expire", "After the purge\\s+1,000 requests, \\d{3} database queries");
         eventually("loads")
                 .untilAsserted(() -> assertThat(number("caches", "products", 2)).isGreaterThan(loads + 100));
 
         long waited = number("caches", "products", 3);
-        press("stampede", "misses: 1\\.");
+        press("stampede", "1,000 requests, 1 database query,");
         eventually("averted loads")
                 .untilAsserted(() -> assertThat(number("caches", "products", 3)).isGreaterThan(waited));
 
         long refused = number("limits", "per-user", 2);
-        press("burst", "rejected with 429: 195");
+        press("burst", "195 rejected with 429");
         eventually("refused requests")
                 .untilAsserted(() -> assertThat(number("limits", "per-user", 2)).isGreaterThanOrEqualTo(refused + 195));
 
-        press("pause", "1,000 requests in");
-        eventually("the pause is over")
-                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("Redis is available"));
+        browser.call("Page.navigate", Map.of("url", page + "?again"));
+        eventually("the last minute after a reload")
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(browser.text("#rejected")).matches("[\\d,]{3,}"));
         assertThat(browser.text("#queries")).isNotEqualTo("0");
         assertThat(browser.evaluate("document.querySelectorAll('#traffic-chart polyline').length")
                         .asInt())
@@ -135,6 +137,27 @@ class PageBrowserIT {
                     browser.call("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true));
             Files.write(PICTURE, Base64.getDecoder().decode(picture.get("data").asText()));
         }
+    }
+
+    @Test
+    void aSelectionSurvivesARefresh() {
+        JsonNode selected = browser.evaluate("""
+                new Promise(resolve => {
+                  getSelection().selectAllChildren(document.querySelector('#policies td:last-child'));
+                  new MutationObserver(() => resolve(getSelection().toString()))
+                    .observe(document.querySelector('#traffic-chart'), {childList: true});
+                })""");
+        assertThat(selected.asText()).startsWith("shop/");
+    }
+
+    @Test
+    void figuresThatHangAreReported() {
+        browser.call("Fetch.enable", Map.of("patterns", List.of(Map.of("urlPattern", "*/figures"))));
+        eventually("the warning")
+                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("the figures are outdated"));
+        browser.call("Fetch.disable", Map.of());
+        eventually("new figures")
+                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("Redis is available"));
     }
 
     @Test

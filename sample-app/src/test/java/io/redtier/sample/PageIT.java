@@ -2,6 +2,7 @@ package io.redtier.sample;
 
 import static io.redtier.testredis.Waits.eventually;
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
@@ -53,19 +54,22 @@ class PageIT {
         figures()
                 .body("policies.name", hasItems("products", "payment", "per-user"))
                 .body("policies.policy", hasItems("shop/catalog", "shop/catalog-limits"))
-                .body("policies.find { it.name == 'products' }.rule", equalTo("CacheAside, 1h"));
+                .body("policies.find { it.name == 'products' }.rule", equalTo("CacheAside, 1h"))
+                .body(
+                        "policies.find { it.name == 'admin' }.rule",
+                        equalTo("0 per 1m, FixedWindow, on /admin/**, except from 127.0.0.0/8"));
     }
 
     @Test
     @Slow
     void aThousandMissesAtOnceAreOneQuery() {
-        cause("stampede").statusCode(200).body("sources.miss", equalTo(1), "sources.hit", greaterThan(900));
+        cause("stampede").statusCode(200).body("[0].queries", equalTo(1), "[0].sources.hit", greaterThan(900));
         figures().body("instances[0].meters.'redtier.cache.calls'.products.stampede_averted", greaterThan(0f));
     }
 
     @Test
     void aGreedyUserGetsWhatTheLimitAllows() {
-        cause("burst").statusCode(200).body("statuses.'200'", equalTo(ShopBackends.USER_LIMIT));
+        cause("burst").statusCode(200).body("statuses.'200'", contains(ShopBackends.USER_LIMIT, 1));
         figures().body("instances[0].meters.'redtier.limit.decisions'.per-user.rejected", greaterThan(100f));
     }
 

@@ -2,23 +2,24 @@ package io.redtier.sample.page;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import io.redtier.runtime.Listening;
 import io.redtier.runtime.RedisData;
 import io.redtier.runtime.RedisUnavailableException;
 import io.redtier.runtime.Redtier;
 import io.redtier.runtime.UnknownPolicyException;
+import io.redtier.sample.page.OwnFigures.InstanceFigures;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
+import java.util.concurrent.Semaphore;
 import org.jboss.logging.Logger;
 
 /**
@@ -32,40 +33,23 @@ public class FigureExchange {
     /** Who has not answered for so long is gone, or can't be heard. */
     private static final long FORGOTTEN_AFTER_MS = 5_000;
 
+    private static final Duration TIME_TO_ANSWER = Duration.ofMillis(200);
+
     private final Redtier redtier;
     private final PoliciesInForce policies;
-    private final MeterRegistry meters;
+    private final OwnFigures own;
     private final ObjectMapper json;
-    private final String instance;
     private final Map<String, Heard> others = new ConcurrentHashMap<>();
+    private final Semaphore calling = new Semaphore(1);
     private Listening listening;
-
-    /**
-     * What one instance has counted since it started.
-     *
-     * @param instance   name of the pod, or of the machine
-     * @param at         when it was read, ms since 1970 by the instance's clock
-     * @param generation of the policy document that it runs; 0 without one
-     * @param meters     by the meter's name, then by what it is about (a cache, a limit, a lock), then by result; what is 0 is
-     *                   left out
-     */
-    record InstanceFigures(
-            String instance, long at, long generation, Map<String, Map<String, Map<String, Double>>> meters) {}
 
     private record Heard(InstanceFigures figures, long atNanos) {}
 
-    FigureExchange(
-            Redtier redtier,
-            PoliciesInForce policies,
-            MeterRegistry meters,
-            ObjectMapper json,
-            @ConfigProperty(name = "pod.name") Optional<String> pod,
-            @ConfigProperty(name = "hostname") Optional<String> host) {
+    FigureExchange(Redtier redtier, PoliciesInForce policies, OwnFigures own, ObjectMapper json) {
         this.redtier = redtier;
         this.policies = policies;
-        this.meters = meters;
+        this.own = own;
         this.json = json;
-        this.instance = pod.or(() -> host).orElse("local");
     }
 
     void start(@Observes StartupEvent started) {
@@ -74,20 +58,29 @@ public class FigureExchange {
     }
 
     /** What this instance has counted, and what the others said last, by their names. */
-    List<InstanceFigures> all() {
-        channel().ifPresent(channel -> tell(channel, CALL));
+    List<InstanceFigures> all() throws InterruptedException {
+        callOthers();
+        Thread.sleep(TIME_TO_ANSWER);
         long now = System.nanoTime();
         others.values().removeIf(heard -> now - heard.atNanos() > FORGOTTEN_AFTER_MS * 1_000_000);
         List<InstanceFigures> all = new ArrayList<>();
-        all.add(own());
+        all.add(own.read());
         others.values().forEach(heard -> all.add(heard.figures()));
         all.sort(Comparator.comparing(InstanceFigures::instance));
         return all;
     }
 
-    private InstanceFigures own() {
-        return new InstanceFigures(
-                instance, System.currentTimeMillis(), redtier.generation(), MeterReader.read(meters));
+    /** In the background and one call at a time, because Redis may hang, and the figures must show just that. */
+    private void callOthers() {
+        if (calling.tryAcquire()) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    channel().ifPresent(channel -> tell(channel, CALL));
+                } finally {
+                    calling.release();
+                }
+            });
+        }
     }
 
     /** Anew after each change of the policies: the key prefix, and so the channel, may be another. */
@@ -99,11 +92,11 @@ public class FigureExchange {
     private void hear(RedisData.Channel channel, String text) {
         try {
             if (text.equals(CALL)) {
-                tell(channel, json.writeValueAsString(own()));
+                tell(channel, json.writeValueAsString(own.read()));
                 return;
             }
             InstanceFigures figures = json.readValue(text, InstanceFigures.class);
-            if (!figures.instance().equals(instance)) {
+            if (!figures.instance().equals(own.instance())) {
                 others.put(figures.instance(), new Heard(figures, System.nanoTime()));
             }
         } catch (JsonProcessingException e) {

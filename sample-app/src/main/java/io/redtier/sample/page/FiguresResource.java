@@ -2,8 +2,9 @@ package io.redtier.sample.page;
 
 import io.redtier.runtime.Health;
 import io.redtier.runtime.Redtier;
-import io.redtier.sample.page.FigureExchange.InstanceFigures;
+import io.redtier.sample.page.OwnFigures.InstanceFigures;
 import io.redtier.sample.page.TroubleSettings.Trouble;
+import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -30,14 +31,16 @@ public class FiguresResource {
     /**
      * The shop at this moment.
      *
+     * @param at         ms since 1970 by the clock of the answering instance
      * @param generation of the policy document that the answering instance runs; 0 without one
      * @param revision   its revision; empty without one
      * @param clusters   for each Redis cluster whether it answered lately
      * @param policies   what the document defines
      * @param troubles   which troubles may be caused
-     * @param instances  what each has counted since it started
+     * @param instances  what each has counted
      */
     public record Figures(
+            long at,
             long generation,
             String revision,
             Map<String, Boolean> clusters,
@@ -45,12 +48,14 @@ public class FiguresResource {
             List<Trouble> troubles,
             List<InstanceFigures> instances) {}
 
-    /** Counters, never rates: who asks twice has the rate between, whichever instance answers. */
+    /** Waits neither for Redis nor for one of the shop's threads, which may all be waiting for Redis. */
     @GET
-    public Figures get() {
+    @RunOnVirtualThread
+    public Figures get() throws InterruptedException {
         List<InstanceFigures> instances = exchange.all();
         Health health = redtier.health();
         return new Figures(
+                System.currentTimeMillis(),
                 health.generation(),
                 health.revision(),
                 health.clusters(),

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.redtier.sample.page.FigureExchange.InstanceFigures;
+import io.redtier.sample.page.OwnFigures.InstanceFigures;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The policies that this instance runs, in the words of the page. Thread-safe. */
 @ApplicationScoped
@@ -59,12 +60,25 @@ public class PoliciesInForce {
     }
 
     private static String rule(QueueEntry queue) {
-        return queue.workers() + " at once, " + queue.maxAttempts() + " attempts";
+        return queue.workers() + " at a time, " + queue.maxAttempts() + " attempts";
     }
 
     private static String rule(LimitEntry limit) {
-        return limit.rate().limit() + " per " + text(limit.rate().window()) + ", " + limit.algorithm()
+        LimitEntry.When when = limit.when();
+        return limit.rate().limit() + " " + limit.periodText() + ", " + limit.algorithm()
+                + clause(", for ", when.methods())
+                + clause(", on ", when.paths())
+                + clause(", except on ", when.notPaths())
+                + clause(", from ", when.clientCidrs())
+                + clause(", except from ", when.notClientCidrs())
+                + (limit.hasSeveralRates() ? ", with other rates for some subjects" : "")
                 + (limit.mode() == LimitEntry.Mode.Shadow ? ", counts only" : "");
+    }
+
+    private static String clause(String words, List<?> values) {
+        return values.isEmpty()
+                ? ""
+                : values.stream().map(Object::toString).collect(Collectors.joining(" or ", words, ""));
     }
 
     /** As a policy writes it: 1h30m. */

@@ -1,5 +1,6 @@
 package io.redtier.sample.page;
 
+import io.redtier.sample.page.Round.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -13,8 +14,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,24 +39,10 @@ public class Visitors {
     /**
      * One request.
      *
-     * @param path what is asked for
-     * @param user who asks
+     * @param product what is asked for
+     * @param user    who asks
      */
-    record Visit(String path, String user) {}
-
-    /**
-     * What came back.
-     *
-     * @param requests how many were sent
-     * @param millis   from the first request to the last answer
-     * @param slowest  the longest that one took once it was sent, ms
-     * @param statuses how many were answered with each HTTP status; 0: not at all
-     * @param sources  where products came from, as {@code X-Cache} says
-     */
-    record Answers(
-            int requests, long millis, long slowest, Map<String, Integer> statuses, Map<String, Integer> sources) {}
-
-    private record Answer(int status, String source, long millis) {}
+    record Visit(long product, String user) {}
 
     /**
      * Sends all at once, as far as there are connections.
@@ -64,7 +50,7 @@ public class Visitors {
      * @param shop  where to
      * @param visit the nth
      */
-    Answers send(SocketAddress shop, int count, IntFunction<Visit> visit) {
+    Round send(SocketAddress shop, int count, IntFunction<Visit> visit) {
         long begun = System.nanoTime();
         List<Future<Answer>> answers = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -77,7 +63,7 @@ public class Visitors {
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("the shop at " + shop + " does not answer", e);
         }
-        return summary(answers.stream().map(Future::result).toList(), millisSince(begun));
+        return Round.of(answers.stream().map(Future::result).toList(), millisSince(begun));
     }
 
     private Future<Answer> send(SocketAddress shop, Visit visit) {
@@ -86,29 +72,25 @@ public class Visitors {
                 .setServer(shop)
                 .setHost("shop")
                 .setPort(shop.port())
-                .setURI(visit.path())
+                .setURI("/api/v1/products/" + visit.product())
                 .putHeader("X-User-Id", visit.user());
         return client.request(options)
                 .compose(request -> answer(request, System.nanoTime()))
-                .otherwise(new Answer(0, null, 0));
+                .otherwise(Answer.NONE);
     }
 
     private static Future<Answer> answer(HttpClientRequest request, long sent) {
         return request.send().compose(response -> response.body()
-                .map(body -> new Answer(response.statusCode(), response.getHeader("X-Cache"), millisSince(sent))));
+                .map(body -> new Answer(
+                        response.statusCode(),
+                        Objects.requireNonNullElse(response.getHeader("X-Cache"), ""),
+                        number(response.getHeader("X-Database-Queries")),
+                        number(response.getHeader("Retry-After")),
+                        millisSince(sent))));
     }
 
-    private static Answers summary(List<Answer> answers, long millis) {
-        Map<String, Integer> statuses = new TreeMap<>();
-        Map<String, Integer> sources = new TreeMap<>();
-        for (Answer answer : answers) {
-            statuses.merge(Integer.toString(answer.status()), 1, Integer::sum);
-            if (answer.source() != null) {
-                sources.merge(answer.source(), 1, Integer::sum);
-            }
-        }
-        long slowest = answers.stream().mapToLong(Answer::millis).max().orElse(0);
-        return new Answers(answers.size(), millis, slowest, statuses, sources);
+    private static int number(String header) {
+        return header == null ? 0 : Integer.parseInt(header);
     }
 
     private static long millisSince(long nanoTime) {

@@ -34,7 +34,15 @@ public class ProductCatalog {
 
     /** The product, from the cache if it is there, else from the database; from the database, too, without Redis. */
     public Lookup<Product> get(long id) {
-        return cache.get(Long.toString(id), key -> table.find(id).orElse(null));
+        return get(id, () -> {});
+    }
+
+    /** The same, and reports a query of its own. A call that shares the query of another call reports none. */
+    Lookup<Product> get(long id, Runnable onQuery) {
+        return cache.get(Long.toString(id), key -> {
+            onQuery.run();
+            return table.find(id).orElse(null);
+        });
     }
 
     /** Those of these products that there are, in the order of the ids: one round trip, and one query for what is missing. */

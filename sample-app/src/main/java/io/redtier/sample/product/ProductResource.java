@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -124,12 +125,14 @@ public class ProductResource {
     @PublicResponse
     public Response get(@PathParam("id") String idText) {
         long id = id(idText);
-        Lookup<Product> lookup = catalog.get(id);
+        AtomicInteger queries = new AtomicInteger();
+        Lookup<Product> lookup = catalog.get(id, queries::incrementAndGet);
         String source = headerOf(lookup.source());
         Product product = lookup.asOptional()
                 .orElseThrow(() -> new ProblemException(ProductCatalog.notFound(id), Map.of(CACHE_HEADER, source)));
         return Response.ok(ProductView.of(product, lookup.isHit()))
                 .header(CACHE_HEADER, source)
+                .header("X-Database-Queries", queries.get())
                 .header(HttpHeaders.ETAG, tag(product))
                 .build();
     }

@@ -1,0 +1,78 @@
+package io.redtier.sample;
+
+import static io.redtier.testredis.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quarkus.test.common.ResourceArg;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.redtier.testredis.Chromium;
+import io.redtier.testredis.Slow;
+import java.net.URL;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The page during a pause of Redis. The shop has the default timeout, because the pause is no outage with a longer one. */
+@QuarkusTest
+@WithTestResource(
+        value = ShopBackends.class,
+        initArgs = @ResourceArg(name = "redtier.command-timeout", value = "500ms"))
+@Slow
+class PagePauseIT {
+    /** The pause and the wait for the recovery end by the clock, even if a busy machine has stalled the test. */
+    private static final int ATTEMPTS = 3;
+
+    /** Presses a button, and resolves to each message that the page shows until the simulation has ended. */
+    private static final String PRESS = """
+            new Promise(resolve => {
+              const button = document.querySelector('[data-trouble=%s]'), messages = new Set();
+              new MutationObserver((changes, observer) => {
+                messages.add(document.querySelector('#summary').textContent);
+                if (button.ariaDisabled === 'true') return;
+                observer.disconnect();
+                resolve([...messages].join(' '));
+              }).observe(document.body, {subtree: true, childList: true, attributes: true});
+              button.click();
+            })""";
+
+    @TestHTTPResource("/")
+    URL page;
+
+    @Test
+    void aPauseShowsTheOutageAndThenHits() {
+        try (Chromium browser = Chromium.startOrSkip()) {
+            ShopBackends.awaitConnected();
+            browser.call("Page.navigate", Map.of("url", page.toString()));
+            awaitAvailable(browser);
+            browser.evaluate(PRESS.formatted("visitors"));
+
+            String messages = "";
+            String outcome = "";
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                awaitAvailable(browser);
+                messages = browser.evaluate(PRESS.formatted("pause")).asText();
+                outcome = browser.text("[data-trouble=pause] ~ .outcome");
+                if (messages.contains("unavailable") && !outcome.contains("Not recovered")) {
+                    break;
+                }
+            }
+
+            assertThat(messages).as("the messages during the pause").contains("Redis shop/shop is unavailable");
+            assertThat(browser.evaluate("[...document.querySelectorAll('#traffic-chart rect')]"
+                                    + ".some(band => band.getBoundingClientRect().width > 0)")
+                            .asBoolean())
+                    .as("the chart has a band")
+                    .isTrue();
+            assertThat(outcome)
+                    .containsSubsequence("With the pause", "bypassed the cache", "Recovered")
+                    .endsWith("1,000 requests, 0 database queries, 1,000 hits.");
+            awaitAvailable(browser);
+        }
+    }
+
+    private static void awaitAvailable(Chromium browser) {
+        eventually("Redis is available")
+                .untilAsserted(() -> assertThat(browser.text("#summary")).contains("Redis is available"));
+    }
+}
