@@ -36,6 +36,16 @@ class PagePauseIT {
               button.click();
             })""";
 
+    /** Resolves to the hits of products, after two refreshes, because the first may have been requested earlier. */
+    private static final String HITS = """
+            new Promise(resolve => {
+              let refreshes = 0;
+              new MutationObserver(() => {
+                const row = [...document.querySelectorAll('#caches tr')].find(row => row.cells[0].innerText === 'products');
+                if (++refreshes === 2) resolve(row.cells[1].innerText.replaceAll(',', ''));
+              }).observe(document.querySelector('#traffic-chart'), {childList: true});
+            })""";
+
     @TestHTTPResource("/")
     URL page;
 
@@ -49,9 +59,12 @@ class PagePauseIT {
 
             String messages = "";
             String outcome = "";
+            long hits = 0;
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 awaitAvailable(browser);
+                long before = browser.evaluate(HITS).asLong();
                 messages = browser.evaluate(PRESS.formatted("pause")).asText();
+                hits = browser.evaluate(HITS).asLong() - before;
                 outcome = browser.text("[data-trouble=pause] ~ .outcome");
                 if (messages.contains("unavailable") && !outcome.contains("Not recovered")) {
                     break;
@@ -64,6 +77,7 @@ class PagePauseIT {
                             .asBoolean())
                     .as("the chart has a band")
                     .isTrue();
+            assertThat(hits).as("hits since the pause began").isGreaterThanOrEqualTo(1000);
             assertThat(outcome)
                     .containsSubsequence("With the pause", "bypassed the cache", "Recovered")
                     .endsWith("1,000 requests, 0 database queries, 1,000 hits.");
