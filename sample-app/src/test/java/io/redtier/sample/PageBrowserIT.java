@@ -108,10 +108,10 @@ class PageBrowserIT {
         eventually("loads")
                 .untilAsserted(() -> assertThat(number("caches", "products", 2)).isGreaterThan(loads + 100));
 
-        long waited = number("caches", "products", 3);
+        long served = number("caches", "products", 1);
         press("stampede", "1,000 requests, 1 database query,");
-        eventually("averted loads")
-                .untilAsserted(() -> assertThat(number("caches", "products", 3)).isGreaterThan(waited));
+        eventually("the hits of the stampede")
+                .untilAsserted(() -> assertThat(number("caches", "products", 1)).isGreaterThanOrEqualTo(served + 999));
 
         long refused = number("limits", "per-user", 2);
         press("burst", "195 rejected with 429");
