@@ -3,6 +3,9 @@
 #
 # All are built on one Debian 12 base with Java, Redis 7.0 and Python, so that a node unpacks only one large layer.
 
+# shellcheck source=dev/kubernetes/server-images.sh
+. "$ROOT/dev/kubernetes/server-images.sh"
+
 NODE_BASE=localhost/redtier-kubernetes-base:2
 
 product_version() { sed -n 's/^appVersion: //p' "$ROOT/helm/redtier/Chart.yaml"; }
@@ -11,21 +14,10 @@ product_version() { sed -n 's/^appVersion: //p' "$ROOT/helm/redtier/Chart.yaml";
 prepare_node_images() {
   use_own_storage
   podman image exists "$NODE_BASE" || progress "built the base image from Debian packages" make_container_base "$NODE_BASE" python3
-  ensure_servers redis-8.0
-  has_server redis-8.0 || die "the real cluster needs Redis 8.0 from Debian 13; the reason why it is missing is above."
   NODE_IMAGES=()
   derive_image localhost/redtier-pause:1 <<<'ENTRYPOINT ["sleep", "infinity"]'
   derive_image docker.io/library/python:3-slim <<<'CMD ["python3"]'
-  derive_image docker.io/library/redis:7.0 <<<'CMD ["redis-server"]'
-  # The examples use redis:8.8, which Debian does not have. Both tags run Redis 8.0, as status.version shows.
-  local tag
-  for tag in 8.0 8.8; do
-    derive_image "docker.io/library/redis:$tag" "$SERVERS/redis-8.0" <<'CONTAINERFILE'
-COPY redis-8.0 /opt/redis
-ENV PATH=/opt/redis/bin:/usr/local/bin:/usr/bin:/bin
-CMD ["redis-server"]
-CONTAINERFILE
-  done
+  prepare_server_images
   ensure_redis_exporter
   derive_image "$(sed -n 's/^exporterImage: //p' "$ROOT/helm/redtier/values.yaml")" "$TOOLS/redis-exporter/redis_exporter" <<'CONTAINERFILE'
 COPY redis_exporter /
