@@ -28,7 +28,7 @@ test_on_kubernetes() {
     [[ -f "$CASES/$name" && "$name" != */* ]] || usage_error "test --kubernetes: there is no case '$name'; the cases are: ${names[*]}"
   done
   [ $# = 0 ] || names=("$@")
-  for name in e2e/library.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes,recipes,shop,prices,autoscaling,argo-cd}.sh; do
+  for name in e2e/library.sh kubernetes/{releases,audit,operator,redis,tls,app,nodes,updates,s3,recipes,shop,prices,autoscaling,argo-cd}.sh; do
     # shellcheck source=/dev/null
     . "$ROOT/dev/$name"
   done
