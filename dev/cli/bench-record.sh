@@ -21,7 +21,7 @@ bench_command() {
     esac
     shift
   done
-  case ${options[0]:-} in network | features | fleet | capacity) select_recommended_versions ;; esac
+  case ${options[0]:-} in network | features | failover | fleet | capacity) select_recommended_versions ;; esac
   if [ -n "$record" ]; then
     record_bench "${runs:-1}" "${options[@]}"
   else

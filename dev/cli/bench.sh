@@ -3,7 +3,7 @@
 bench() {
   case "${1:-}" in
     cluster) shift && bench_cluster "$@" ;;
-    failover) shift && bench_rediscluster failover Failover "$@" ;;
+    failover) shift && bench_failover "$@" ;;
     shards) shift && bench_shards "$@" ;;
     backup) shift && bench_backup "$@" ;;
     migration) shift && bench_migration "$@" ;;
@@ -173,15 +173,6 @@ bench_cluster() {
   ensure_devcluster
   launch_bench
   measure -cp "$ROOT/dev/benchmarks/target/classes:$DEVCLUSTER" io.redtier.benchmarks.cluster.ClusterBenchmark --pid "$CLUSTER_PID"
-}
-
-# bench_rediscluster COMMAND CLASS [OPTION...]: the same with the operator, as the demo installs it.
-bench_rediscluster() {
-  local command=$1 class=$2
-  shift 2
-  json_option "bench $command" "$@"
-  launch_operator
-  measure_operator "rediscluster.${class}Benchmark"
 }
 
 bench_shards() {

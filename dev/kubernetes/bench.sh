@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./redtier bench backup. Sourced; expects ROOT, STATE, the files of dev/cli, cluster.sh and images.sh.
+# ./redtier bench backup and ./redtier bench failover. Sourced; expects ROOT, STATE, the files of dev/cli, cluster.sh and images.sh.
 
 bench_backup() {
   local options=() embedded='' reason
@@ -15,7 +15,8 @@ bench_backup() {
     shift 2
   done
   if [ -z "$embedded" ] && reason=$(check_backup_bench_needs 2>&1); then
-    bench_backup_on_real_cluster "${options[@]}"
+    bench_on_real_cluster control-plane BackupBenchmark --assign-cpus "$ROOT/dev/kubernetes/assign-cpus" "${options[@]}"
+    say "To measure the speed of a restore, run: ./redtier bench backup --embedded"
     return
   fi
   [ -n "$embedded" ] || say "Not measuring on the real cluster: ${reason#redtier: }"
@@ -31,8 +32,16 @@ check_backup_bench_needs() {
     || die "the benchmark needs taskset and the CPUs 0 and 1, one for each Kubernetes node."
 }
 
-# Uses the real cluster if it is up, and its operator if it has one. Removes only what it has added.
-bench_backup_on_real_cluster() {
+bench_failover() {
+  json_option "bench failover" "$@"
+  check_real_cluster_needs
+  # The client enters through a Service, which only a Kubernetes node can reach.
+  bench_on_real_cluster node-1 FailoverBenchmark "${JSON[@]}"
+}
+
+# bench_on_real_cluster MACHINE CLASS [OPTION...]: measures from the network of MACHINE. Uses the real cluster if it is up, and its
+# operator if it has one. Removes only what it has added.
+bench_on_real_cluster() {
   ensure_kubectl_and_helm
   ensure_jdk
   build
@@ -45,22 +54,20 @@ bench_backup_on_real_cluster() {
     BENCH_STARTED_CLUSTER=yes
   fi
   export KUBECONFIG=$REAL/kubeconfig
-  trap stop_backup_bench EXIT
+  trap stop_real_bench EXIT
   if ! real_kubectl get crd/redisbackups.redtier.io >/dev/null 2>&1; then
     BENCH_INSTALLED_OPERATOR=yes
     progress "installed the operator" "$TOOLS/helm" install redtier "$ROOT/helm/redtier" --namespace redtier-system \
       --create-namespace --set replicas=1 --wait --timeout 5m
   fi
   # Only the cluster's own network reaches pods. Without C2 and with a large young generation, this JVM is idle while it measures.
-  env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY nsenter --net=/run/netns/redtier-control-plane \
+  env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY nsenter "--net=/run/netns/redtier-$1" \
     "$(java_program)" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmn256m -Xmx1g -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
     -cp "$ROOT/dev/benchmarks/target/classes:$ROOT/dev/load/target/classes:$DEVCLUSTER:$ROOT/dev/load/target/lib/*" \
-    io.redtier.benchmarks.rediscluster.BackupBenchmark --kubeconfig "$REAL/internal.kubeconfig" \
-    --assign-cpus "$ROOT/dev/kubernetes/assign-cpus" "$@"
-  say "To measure the speed of a restore, run: ./redtier bench backup --embedded"
+    "io.redtier.benchmarks.rediscluster.$2" --kubeconfig "$REAL/internal.kubeconfig" "${@:3}"
 }
 
-stop_backup_bench() {
+stop_real_bench() {
   local status=$? machine
   trap '' INT TERM
   stop_jobs
@@ -71,7 +78,7 @@ stop_backup_bench() {
   for machine in control-plane "${REAL_NODES[@]/#/node-}"; do
     "$ROOT/dev/kubernetes/assign-cpus" "$machine" "$(taskset --cpu-list --pid $$ | sed 's/.*: //')"
   done
-  real_kubectl delete namespace bench-backup --ignore-not-found --timeout 5m >/dev/null
+  real_kubectl delete namespace bench-backup bench-sentinel bench-cluster --ignore-not-found --timeout 5m >/dev/null
   if [ -n "$BENCH_INSTALLED_OPERATOR" ]; then
     "$TOOLS/helm" uninstall redtier --namespace redtier-system --ignore-not-found --wait --timeout 5m >/dev/null
     real_kubectl delete namespace redtier-system --ignore-not-found --timeout 5m >/dev/null

@@ -36,11 +36,11 @@ public final class FailoverBenchmark implements Callable<Integer> {
     private static final Duration BETWEEN = Duration.ofSeconds(7);
 
     private static final String SENTINEL =
-            "{mode: Sentinel, version: '7.0', replicas: 2, sentinel: {downAfter: 5s, failoverTimeout: 5s},"
-                    + " memory: {maxMemory: 256Mi, policy: noeviction}}";
+            "{mode: Sentinel, version: '8.8', replicas: 2, sentinel: {downAfter: 5s, failoverTimeout: 5s},"
+                    + " memory: {maxMemory: 256Mi, policy: noeviction}, networkPolicy: {enabled: false}}";
     private static final String CLUSTER =
-            "{mode: Cluster, version: '7.0', shards: 3, replicas: 1, cluster: {nodeTimeout: 5s},"
-                    + " memory: {maxMemory: 256Mi, policy: noeviction}}";
+            "{mode: Cluster, version: '8.8', shards: 3, replicas: 1, cluster: {nodeTimeout: 5s},"
+                    + " memory: {maxMemory: 256Mi, policy: noeviction}, networkPolicy: {enabled: false}}";
 
     @Option(names = "--kubeconfig", required = true)
     private Path kubeconfig;

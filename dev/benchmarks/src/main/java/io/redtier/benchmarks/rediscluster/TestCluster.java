@@ -3,6 +3,7 @@ package io.redtier.benchmarks.rediscluster;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redtier.load.Target;
@@ -120,22 +121,26 @@ public final class TestCluster {
         }
     }
 
+    /** On the embedded cluster, the server's title has the pod's address. On the real one, its cgroup has the container's ID. */
     private List<ProcessHandle> processes(String pod) {
-        String address = client.pods()
-                .inNamespace(namespace)
-                .withName(pod)
-                .get()
-                .getStatus()
-                .getPodIP();
+        PodStatus status =
+                client.pods().inNamespace(namespace).withName(pod).get().getStatus();
+        String container =
+                status.getContainerStatuses().getFirst().getContainerID().replaceFirst(".*://", "");
         return ProcessHandle.allProcesses()
-                .filter(process -> title(process).startsWith("redis-server " + address + ":6379"))
+                .filter(process -> {
+                    String title = read(process, "cmdline");
+                    return title.startsWith("redis-server " + status.getPodIP() + ":6379")
+                            || (title.startsWith("redis-server ")
+                                    && read(process, "cgroup").contains(container));
+                })
                 .toList();
     }
 
-    /** Redis writes where it listens in the place of its arguments, which a ProcessHandle leaves out. */
-    private static String title(ProcessHandle process) {
+    /** Redis replaces its arguments with a title, which a ProcessHandle leaves out. */
+    private static String read(ProcessHandle process, String file) {
         try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file));
         } catch (IOException e) {
             return ""; // it has ended
         }
