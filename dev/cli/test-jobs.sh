@@ -12,7 +12,7 @@ part_setup() {
     real-api) echo api-server ;;
     kubernetes-*) echo kind ;;
     # Network faults, containers and CPU quotas need root.
-    chaos-* | oldest-kubernetes) echo root ;;
+    chaos-* | oldest-kubernetes | three-nodes) echo root ;;
     scenario-*) grep -qsE 'containers_obstacle|^# Performed by .*, as root' "$ROOT/dev/demo/stories/${1#scenario-}" && echo root || echo plain ;;
     *) echo plain ;;
   esac

@@ -115,7 +115,7 @@ run_part() {
   local arguments
   read -ra arguments <<<"$2"
   case $1 in
-    versions-*) require_test_servers "$1" ;;
+    versions-* | chaos-redis-* | chaos-valkey-*) require_test_servers "$1" ;;
     real-api)
       # The programs of the real cluster, if no API server is configured.
       [[ -n ${KUBEBUILDER_ASSETS:-}${KUBECONFIG:-} || ! -x $TOOLS/kubernetes/bin/etcd ]] || export KUBEBUILDER_ASSETS=$TOOLS/kubernetes/bin

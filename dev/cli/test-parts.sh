@@ -5,7 +5,8 @@
 # The estimated minutes of tests in a part. The build takes the rest of 30 minutes.
 PART_MINUTES=24
 
-# Prints a line for each integration test class: group, module, class, estimated minutes, and 1 if it is a @QuarkusTest.
+# Prints a line for each integration test class: group, module, class, estimated minutes, 1 if it is a @QuarkusTest,
+# and 1 if it chooses its own servers.
 # The estimate depends on what the class starts, unless the class has @Slow(minutes = N).
 integration_classes() {
   local module
@@ -16,10 +17,11 @@ integration_classes() {
       function report() {
         if (class == "") return
         group = class ~ /ChaosIT$/ ? "chaos" : servers ? "versions" : class ~ /^ApiContract/ || api ? "real-api" : "full"
-        print group, module, class, declared ? declared : group == "chaos" ? 4 : cluster ? 3 : module == "operator" ? 1 : 0.3, quarkus
+        print group, module, class, declared ? declared : group == "chaos" ? 4 : cluster ? 3 : module == "operator" ? 1 : 0.3, quarkus, own
       }
-      FNR == 1 { report(); class = FILENAME; gsub(/.*\/|\.java$/, "", class); servers = api = cluster = quarkus = declared = 0 }
+      FNR == 1 { report(); class = FILENAME; gsub(/.*\/|\.java$/, "", class); servers = api = cluster = quarkus = own = declared = 0 }
       /^ *@NeedsServers/ { servers = 1 }
+      /ServerLine\.|MigrationRun|version: "7/ { own = 1 }
       /^@QuarkusTest/ { quarkus = 1 }
       /RealApiServer[^I]/ { api = 1 }
       module == "operator" && /@QuarkusTest|Arena|MonitoredCluster/ { cluster = 1 }
@@ -51,6 +53,9 @@ server_constants() {
   sed -n 's/^    \([A-Z]*_[0-9_]*\)(".*/\1/p' "$ROOT/dev/testredis/src/main/java/io/redtier/testredis/ServerLine.java"
 }
 
+# server_name CONSTANT: as in the name of a part.
+server_name() { tr 'A-Z_' 'a-z-' <<<"$1"; }
+
 # Prints a line for each part: its name, and the arguments of ./redtier that run it.
 all_parts() { estimated_parts | cut -d ' ' -f 2-; }
 
@@ -68,9 +73,12 @@ estimated_parts() {
   awk '$1 == "full" && $2 == "operator" && $5 { print $3, $4 }' <<<"$classes" | pack full-operator-quarkus test ,
   awk '$1 == "full" && $2 == "operator" && !$5 { print $3, $4 }' <<<"$classes" | pack full-operator test ,
   awk '$1 == "chaos" { print $3, $4 }' <<<"$classes" | pack chaos test ,
+  for server in REDIS_8_8 VALKEY_9_1; do
+    awk '$1 == "chaos" && !$6 { print $3, $4 }' <<<"$classes" | pack "chaos-$(server_name "$server")" test , | sed "s/$/ -Dchaos.server=$server/"
+  done
   awk '$1 == "versions" && $3 != "VersionsIT" { print $3, $4 }' <<<"$classes" | pack versions test ,
   for server in $(server_constants); do
-    echo "$PART_MINUTES versions-$(tr 'A-Z_' 'a-z-' <<<"$server") test VersionsIT -Dversions.servers=$server"
+    echo "$PART_MINUTES versions-$(server_name "$server") test VersionsIT -Dversions.servers=$server"
   done
   echo "$PART_MINUTES real-api test --real-api"
   echo "$PART_MINUTES fuzz fuzz --seconds 90"
@@ -85,6 +93,7 @@ estimated_parts() {
     fi
   done | LC_ALL=C sort | pack kubernetes 'test --kubernetes' ' '
   echo "$PART_MINUTES oldest-kubernetes test --kubernetes --oldest --nodes 1 examples install quickstart"
+  echo "$PART_MINUTES three-nodes test --kubernetes --nodes 3 production"
   for file in "$ROOT"/dev/demo/stories/*; do
     echo "$PART_MINUTES scenario-${file##*/} demo --script ${file##*/}"
   done

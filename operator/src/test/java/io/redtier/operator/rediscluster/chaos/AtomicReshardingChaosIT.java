@@ -107,7 +107,7 @@ class AtomicReshardingChaosIT {
     private static String spec(int shards) {
         return Mode.Cluster.onDisk()
                 .replace("size: 100Mi", "size: 1Gi")
-                .replace("version: \"7.0\"", ServerLine.REDIS_8_8.spec())
+                .replace(Mode.SERVER.spec(), ServerLine.REDIS_8_8.spec())
                 .replace("64Mi", "100Mi")
                 .replace("shards: 3", "shards: " + shards);
     }

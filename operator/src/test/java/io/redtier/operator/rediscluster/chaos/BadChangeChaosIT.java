@@ -30,7 +30,7 @@ class BadChangeChaosIT {
     @ParameterizedTest
     @EnumSource(names = {"Sentinel", "Cluster"})
     void anImageThatIsMissing(Mode mode) {
-        String bad = mode.inMemory().replace("version: \"7.0\"", "image: example.com/nothing:1");
+        String bad = mode.inMemory().replace(Mode.SERVER.spec(), "image: example.com/nothing:1");
         try (ClusterUnderTest shop = arena.shop("no-image", mode, mode.inMemory())) {
             takenBack(shop, mode, Fault.ImageMissing, bad, "example.com/nothing:1");
         }

@@ -5,6 +5,7 @@ import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.crds.rediscluster.RedisPorts;
 import io.redtier.load.Target;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.ServerLine;
 import java.util.Objects;
 
 /** The modes of a RedisCluster, as the chaos tests use them. */
@@ -18,6 +19,9 @@ enum Mode {
 
     /** System property: whether all connections are to be encrypted. */
     private static final String TLS = "chaos.tls";
+
+    /** The server of the chaos tests, which the system property {@code chaos.server} chooses. */
+    static final ServerLine SERVER = ServerLine.valueOf(System.getProperty("chaos.server", "REDIS_7_0"));
 
     private final String spec;
     private final int replicas;
@@ -36,7 +40,7 @@ enum Mode {
 
     /** The same with more replicas. */
     String inMemory(int more) {
-        return "mode: " + name() + "\nversion: \"7.0\"\nmemory: {maxMemory: 64Mi, policy: noeviction}\n" + spec
+        return "mode: " + name() + "\n" + SERVER.spec() + "\nmemory: {maxMemory: 64Mi, policy: noeviction}\n" + spec
                 + (isEncrypted() ? "tls: {enabled: true}\n" : "")
                 + (replicas == 0 ? "" : "replicas: " + (replicas + more) + "\n");
     }

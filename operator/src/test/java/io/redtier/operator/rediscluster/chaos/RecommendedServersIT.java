@@ -17,7 +17,7 @@ class RecommendedServersIT {
     @ParameterizedTest
     @MethodSource("io.redtier.testredis.ServerLine#recommended")
     void aFailoverLosesNoConfirmedWrite(ServerLine server, Arena arena) {
-        String spec = Mode.Sentinel.inMemory().replace("version: \"7.0\"", server.spec());
+        String spec = Mode.Sentinel.inMemory().replace(Mode.SERVER.spec(), server.spec());
         String name = "recommended-" + server.version().replace('.', '-');
         try (ClusterUnderTest shop = arena.shop(name, Mode.Sentinel, spec)) {
             shop.awaitHealthy();

@@ -1,5 +1,6 @@
 package io.redtier.operator.rediscluster.chaos;
 
+import io.redtier.testredis.ServerLine;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,24 +24,45 @@ final class ResilienceTable {
     private ResilienceTable() {}
 
     /**
-     * {@return the document with these results between the two marks; of several of one fault and mode the last counts}
+     * Replaces the tables of each server that has results. Each recommended server has its own section between two marks.
+     * Of several results for one fault and mode, the last counts.
      */
     static String insert(String document, List<Result> results) {
-        int begin = document.indexOf(BEGIN);
-        int end = document.indexOf(END);
-        if (begin < 0 || end < begin) {
-            throw new IllegalArgumentException("the document lacks the marks '" + BEGIN + "' and '" + END + "'");
+        String updated = document;
+        for (var section : results.stream()
+                .collect(Collectors.groupingBy(ResilienceTable::beginOfSection))
+                .entrySet()) {
+            int begin = updated.indexOf(section.getKey());
+            int end = updated.indexOf(END, begin);
+            if (begin < 0 || end < 0) {
+                throw new IllegalArgumentException(
+                        "the document lacks the marks '" + section.getKey() + "' and '" + END + "'");
+            }
+            updated = updated.substring(0, begin + section.getKey().length()) + "\n" + tables(section.getValue())
+                    + updated.substring(end);
         }
-        return document.substring(0, begin + BEGIN.length()) + "\n" + tables(results) + document.substring(end);
+        return updated;
+    }
+
+    static String begin(ServerLine server) {
+        return "<!-- begin of the results on " + server + " -->";
+    }
+
+    private static String beginOfSection(Result result) {
+        return ServerLine.recommended()
+                .filter(server -> result.server().startsWith(server.version() + "."))
+                .map(ResilienceTable::begin)
+                .findFirst()
+                .orElse(BEGIN);
     }
 
     private static String tables(List<Result> results) {
         Map<String, Result> latest = new LinkedHashMap<>();
         results.forEach(result -> latest.put(result.mode() + " " + result.fault() + " " + family(result), result));
         String usual = usualServer(latest.values());
-        return "\nRows without a version use Redis " + usual + ".\n\n### Planned changes\n\n"
+        return "\nThe server has version " + usual + ", unless a row names another.\n\n#### Planned changes\n\n"
                 + table(latest.values(), true, usual)
-                + "\n### Unplanned failures\n\n"
+                + "\n#### Unplanned failures\n\n"
                 + table(latest.values(), false, usual)
                 + "\n";
     }

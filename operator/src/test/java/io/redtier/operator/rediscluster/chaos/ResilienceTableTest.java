@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.redtier.testredis.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class ResilienceTableTest {
                         result(Mode.Standalone, Fault.RollingRestart, "7.0.15", 0)));
 
         assertThat(document).startsWith("before\n").endsWith("\nafter\n").doesNotContain("old");
-        assertThat(document).contains("without a version use Redis 7.0.15.");
+        assertThat(document).contains("The server has version 7.0.15,");
         assertThat(document.lines().filter(line -> line.startsWith("| S")))
                 .containsExactly(
                         "| Standalone | rolling restart of all pods | 0/100 | 0/50 | 3 | 1.2 | 9.9 |",
@@ -36,8 +37,24 @@ class ResilienceTableTest {
     }
 
     @Test
+    void theResultsOfARecommendedServerReplaceOnlyItsOwnSection() {
+        String oldest = ResilienceTable.BEGIN + "\nkept\n" + ResilienceTable.END + "\n";
+        String valkey = ResilienceTable.begin(ServerLine.VALKEY_9_1);
+
+        String document = ResilienceTable.insert(
+                oldest + valkey + "\nold\n" + ResilienceTable.END,
+                List.of(result(Mode.Sentinel, Fault.PrimaryKilled, "9.1.0", 0)));
+
+        assertThat(document)
+                .startsWith(oldest + valkey)
+                .contains("version 9.1.0", "| Sentinel | primary killed")
+                .doesNotContain("old");
+    }
+
+    @Test
     void aDocumentWithoutMarksIsLeftAlone() {
-        assertThatThrownBy(() -> ResilienceTable.insert("nothing", List.of()))
+        assertThatThrownBy(() -> ResilienceTable.insert(
+                        "nothing", List.of(result(Mode.Sentinel, Fault.PrimaryKilled, "7.0.15", 0))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(ResilienceTable.BEGIN);
     }

@@ -62,6 +62,6 @@ class ValkeyChaosIT {
     }
 
     private static String ofValkey(Mode mode) {
-        return mode.onDisk().replace("version: \"7.0\"", "image: \"valkey/valkey:8.0\"");
+        return mode.onDisk().replace(Mode.SERVER.spec(), "image: \"valkey/valkey:8.0\"");
     }
 }

@@ -119,7 +119,7 @@ class VersionsIT {
     @MethodSource("servers")
     void backsUpAndRestoresEveryDataType(ServerLine server) {
         String name = "backup-" + server.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
-        String spec = Mode.Standalone.inMemory().replace("version: \"7.0\"", server.spec());
+        String spec = Mode.Standalone.inMemory().replace(Mode.SERVER.spec(), server.spec());
         try (ClusterUnderTest shop = arena.shop(name, Mode.Standalone, spec)) {
             shop.awaitHealthy();
             try (Jedis jedis = shop.connect("shop")) {
@@ -168,7 +168,7 @@ class VersionsIT {
 
     /** With directives of which a running server takes one and only a start the other. */
     private static String spec(ServerLine server, Mode mode) {
-        return mode.onDisk().replace("version: \"7.0\"", server.spec()) + "config: {hz: \"20\", databases: \"1\"}\n";
+        return mode.onDisk().replace(Mode.SERVER.spec(), server.spec()) + "config: {hz: \"20\", databases: \"1\"}\n";
     }
 
     private static void record(VersionsTable.Line line) {
