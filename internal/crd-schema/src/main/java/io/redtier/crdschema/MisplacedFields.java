@@ -10,16 +10,28 @@ import java.util.stream.Stream;
 /** Finds where a schema has a field that a user has written at the wrong level. Pure. */
 final class MisplacedFields {
 
-    private record Place(String path, String name, JSONSchemaProps schema) {
+    /** @param outerRules the messages of the rules of all enclosing objects */
+    private record Place(String path, String name, JSONSchemaProps schema, List<String> outerRules) {
 
         Place child(String step, String childName, JSONSchemaProps childSchema) {
-            return new Place(path.isEmpty() ? step : path + "." + step, childName, childSchema);
+            Stream<String> rules = Stream.ofNullable(schema)
+                    .flatMap(own -> own.getXKubernetesValidations().stream())
+                    .flatMap(rule -> Stream.ofNullable(rule.getMessage()));
+            return new Place(
+                    path.isEmpty() ? step : path + "." + step,
+                    childName,
+                    childSchema,
+                    Stream.concat(outerRules.stream(), rules).toList());
         }
 
-        /** Names the fields too, because those that the user has written there are not checked yet. */
+        /** Names its fields and its precondition too, because they are not checked until the field has moved. */
         String describe() {
             List<String> names = fields().map(Place::name).toList();
-            return names.isEmpty() ? path : path + " (with " + String.join(", ", names) + ")";
+            List<String> notes = Stream.concat(
+                            names.isEmpty() ? Stream.empty() : Stream.of("with " + String.join(", ", names)),
+                            outerRules.stream().filter(message -> message.startsWith(name + " applies only ")))
+                    .toList();
+            return notes.isEmpty() ? path : path + " (" + String.join("; ", notes) + ")";
         }
 
         /** Returns the fields of an object, or those of an entry of a map. */
@@ -37,7 +49,7 @@ final class MisplacedFields {
 
     /** Returns the fields with the same name, in singular or plural, one level deeper or else in an enclosing object. */
     static List<String> of(JSONSchemaProps root, UnknownField field) {
-        Deque<Place> enclosing = new ArrayDeque<>(List.of(new Place("", "", root)));
+        Deque<Place> enclosing = new ArrayDeque<>(List.of(new Place("", "", root, List.of())));
         List<String> steps = List.of(field.path().split("\\.", -1));
         for (String step : steps.subList(0, steps.size() - 1)) {
             Place place = enclosing.getFirst();

@@ -136,7 +136,7 @@ class FirstManifestTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            key: [             | burst: 9, key: [               | did you mean spec.limits.per-user.rate.burst? Otherwise use one of
+            key: [             | burst: 9, key: [               | rate.burst (burst applies only to TokenBucket; remove burst, or set algorithm: TokenBucket)? Otherwise
             key: [             | path: /login, key: [           | did you mean spec.limits.per-user.when.paths? Otherwise use one of
             window: 1m         | window: 1m, algorithm: Sliding | did you mean spec.limits.per-user.algorithm? Otherwise use one of
             keyPrefix: "shop:" | http: {}                       | did you mean spec.caches.NAME.http (with cacheMode, identityHeaders,
