@@ -56,7 +56,9 @@ class OutagesIT {
     /** Right requests may find that there is nothing, that it is done already, or that there is a newer version. */
     private static final Set<Integer> ANSWERED = Set.of(200, 201, 202, 204, 404, 409, 412);
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    /** With the default upgrade to HTTP/2, concurrent requests would share a connection, and fail together if it closes. */
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicInteger addresses = new AtomicInteger();
 
     @TestHTTPResource("/")
