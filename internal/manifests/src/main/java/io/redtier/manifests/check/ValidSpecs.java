@@ -79,8 +79,11 @@ public final class ValidSpecs {
                     limits:
                       login:
                         rate: {limit: 5, window: 15m}
-                        key: [{from: ClientIp}]          # or Constant, for one counter
+                        key: [{from: ClientIp}]
                         when: {paths: [/login, "/account/**"], methods: [POST], notClientCidrs: [10.0.0.0/8]}
+                      total:                             # one counter for all requests
+                        rate: {limit: 1000, window: 1s}
+                        key: [{from: Constant, name: all}]
                       partners:
                         algorithm: TokenBucket           # burst is the size of the bucket
                         rate: {limit: 100, window: 1s, burst: 200}
