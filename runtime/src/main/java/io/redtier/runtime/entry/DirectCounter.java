@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counts without the entry's composite registry, whose counters cost about as much as a hit in the near cache. Thread-safe. */
 public final class DirectCounter {
+    private static final Counter UNPUBLISHED = new CompositeMeterRegistry().counter("unpublished");
+
     private final String name;
     /** The overloads for {@code Tags} are missing in the Micrometer of Spring Boot 3. */
     private final String[] tags;
@@ -16,12 +18,11 @@ public final class DirectCounter {
     /** The entry's other meters also bypass the filters of an application's composite, and reach only its members. */
     private final CompositeMeterRegistry bridge = new CompositeMeterRegistry();
     /** A {@link Counter}, because programs look the meter up by this type. */
-    private volatile Counter published;
+    private volatile Counter published = UNPUBLISHED;
 
     DirectCounter(String name, String... tags) {
         this.name = name;
         this.tags = tags;
-        this.published = bridge.counter(name, tags);
     }
 
     public void add(int times) {
@@ -43,6 +44,8 @@ public final class DirectCounter {
 
     void detach(MeterRegistry application) {
         bridge.remove(application);
-        published = bridge.counter(name, tags);
+        // Micrometer warns if a composite has meters when it gets a member.
+        bridge.clear();
+        published = UNPUBLISHED;
     }
 }
