@@ -65,6 +65,7 @@ public final class FailoverBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
+        config.setClientKeyAlgo("EC"); // The client takes every PKCS#8 key for an RSA key.
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             TestCluster sentinel = new TestCluster(client, "bench-sentinel", false, SENTINEL);
