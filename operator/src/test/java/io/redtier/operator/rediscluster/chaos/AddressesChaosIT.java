@@ -131,7 +131,7 @@ class AddressesChaosIT {
         return shop.status().getNodes().stream()
                 .map(node -> {
                     try (var jedis = shop.connectTo(node)) {
-                        return jedis.info("server").contains("redis_mode:cluster")
+                        return jedis.info("cluster").contains("cluster_enabled:1")
                                 ? (int) jedis.clusterNodes().lines().count()
                                 : 1;
                     }
