@@ -59,6 +59,7 @@ class OutagesIT {
     /** With the default upgrade to HTTP/2, concurrent requests would share a connection, and fail together if it closes. */
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final AtomicInteger addresses = new AtomicInteger();
 
     @TestHTTPResource("/")
