@@ -1,7 +1,7 @@
 # HTTP response caching by the sidecar, for an app in any language. The sidecar respects the app's Cache-Control and
 # Vary headers, and ttl is the maximum time that a response is served.
 # Needs: namespace shop, RedisCluster cache (rediscluster-sentinel.yaml), Deployment hello whose pods request the sidecar
-# (docs/sidecar.md). Before you cache a path, read the warning in docs/response-caching.md.
+# (docs/sidecar.md). Before you cache a path, read "User-specific responses" in docs/response-caching.md.
 apiVersion: redtier.io/v1
 kind: CachePolicy
 metadata:

@@ -19,6 +19,8 @@ spec:
       selector:
         matchLabels:
           redtier.io/tier: shared
+    allowedKeyPrefixes:
+      - prefix: "{namespace}:" # otherwise a namespace can claim any keys that no policy owns
 ---
 # A policy in such a namespace references the RedisCluster by name and namespace.
 apiVersion: redtier.io/v1
@@ -29,6 +31,6 @@ metadata:
 spec:
   clusterRef: {name: shared, namespace: platform}
   targetRefs: [{kind: Deployment, name: quotes}]
-  keyPrefix: "quotes:"
+  keyPrefix: "trading:quotes:"
   caches:
     rates: {ttl: 5s, ttlJitterPercent: 0}

@@ -1,5 +1,5 @@
 # A complete example, as in the demo: a RedisCluster, and a cache, a lock and a rate limit for one workload.
-# Needs: namespace shop, Deployment catalog with the library.
+# Needs: namespace shop, Deployment catalog with the library or the sidecar.
 apiVersion: redtier.io/v1
 kind: RedisCluster
 metadata:
