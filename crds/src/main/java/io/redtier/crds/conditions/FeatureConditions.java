@@ -38,7 +38,7 @@ public interface FeatureConditions {
                 "Administrator", "The Secret contains the administrator, as `spec.auth.bindingUser` requests.");
         Reason BINDING_UNRESTRICTED = TYPE.warning(
                 "BindingUnrestricted",
-                "The Secret contains the default user because the RedisCluster was created before `spec.auth.bindingUser` existed.");
+                "The Secret contains the default user with all permissions, and `spec.auth.bindingUser` is not set.");
     }
 
     interface NetworkIsolated {
@@ -51,7 +51,7 @@ public interface FeatureConditions {
         Reason DISABLED = TYPE.isFalse("Disabled", "`spec.networkPolicy.enabled` is false.");
         Reason NETWORK_OPEN = TYPE.warning(
                 "NetworkOpen",
-                "There is no NetworkPolicy because the RedisCluster was created before `spec.networkPolicy` existed.");
+                "The RedisCluster has no NetworkPolicy, and its spec does not set `spec.networkPolicy.enabled`.");
     }
 
     interface PodsSpread {
@@ -120,7 +120,7 @@ public interface FeatureConditions {
                 "The backup is from a RedisCluster with a different mode, or the RDB files need a different mode.");
         Reason TOO_LARGE = TYPE.warning("TooLarge", "The backup does not fit into the memory of the Redis nodes.");
         Reason NOT_RESTORED = TYPE.warning(
-                "NotRestored", "An older operator version created the RedisCluster without restoring the backup.");
+                "NotRestored", "The RedisCluster has `spec.restoreFrom`, but has started without the backup.");
         Reason PAUSED = TYPE.problem("Paused", "`spec.paused` is set.");
     }
 
@@ -259,7 +259,7 @@ public interface FeatureConditions {
     interface SmallBacklog {
         ConditionType TYPE = badIfTrue(
                 "SmallBacklog",
-                "Present while a RedisCluster created before 1.2.0 has less than half of the recommended [replication backlog](memory-usage.md#replication-buffers). The condition is only advice.");
+                "Present while a Redis node keeps the server's default, and has less than half of the recommended [replication backlog](memory-usage.md#replication-buffers). The condition is only advice.");
         Reason SERVER_DEFAULT =
                 TYPE.problem("ServerDefault", "Raise `maxmemory`, or set `repl-backlog-size` in `spec.config`.");
     }
@@ -280,7 +280,7 @@ public interface FeatureConditions {
     interface InServiceMesh {
         ConditionType TYPE = goodIfTrue(
                         "InServiceMesh",
-                        "Whether the pods are configured to join a service mesh. Absent if the RedisCluster was created before 0.3.0 and has no `spec.serviceMesh`.")
+                        "Whether the pods are configured to join a service mesh. Without this condition, the pods follow the settings of their namespace.")
                 .unlisted();
         Reason EXCLUDED = TYPE.isFalse("Excluded", "The pods opt out of Istio and Linkerd.");
         Reason ISTIO = TYPE.isTrue("Istio", "The pods request Istio's sidecar proxy.");
@@ -291,7 +291,7 @@ public interface FeatureConditions {
     interface Fencing {
         ConditionType TYPE = goodIfTrue(
                 "IsolationFencing",
-                "Whether an isolated primary rejects writes. Present in Sentinel mode, unless the RedisCluster was created before 1.0.0 and has no `spec.sentinel.fenceIsolatedPrimary`.");
+                "Whether an isolated primary rejects writes. Only in Sentinel mode, where it accepts them if this condition is absent.");
         Reason ENABLED = TYPE.isTrue(
                 "Enabled",
                 "A primary that has no replica, and reaches neither a majority of the sentinels nor the operator, rejects writes.");

@@ -49,8 +49,7 @@ public class AuthSpec {
     @JsonPropertyDescription(
             "The user whose credentials are in the Secret <name>-binding. Client: a user for apps that can access all"
                     + " data but cannot reconfigure the server. Administrator: the user with all permissions. Default:"
-                    + " Client for new RedisClusters. A RedisCluster created before this field existed keeps Administrator and "
-                    + "reports that in its status.")
+                    + " the user that the Secret already has, and Client for a new RedisCluster.")
     private BindingUser bindingUser;
 
     @JsonPropertyDescription(
@@ -73,8 +72,8 @@ public class AuthSpec {
     @JsonPropertyDescription(
             "Whether the user for apps may run RESTORE, which Spring Session and Redisson need to rename keys in Cluster"
                     + " mode, and whether that user and workloads may run BF.LOADCHUNK and CF.LOADCHUNK. A crafted payload can"
-                    + " crash or take over the server. Default: false, but a RedisCluster created before 1.3.0"
-                    + " keeps the LOADCHUNK commands.")
+                    + " crash or take over the server. Default: false, but LOADCHUNK is allowed if the users'"
+                    + " Secret lacks deny-loadchunk.")
     private Boolean allowRestore;
 
     /** Returns whether the user default has the permissions of apps. */

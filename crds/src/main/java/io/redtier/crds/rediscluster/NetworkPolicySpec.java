@@ -12,7 +12,7 @@ public class NetworkPolicySpec {
     // No default in the schema: the API server would fill it in for objects that it has stored before, too.
     @JsonPropertyDescription(
             "Whether the operator manages a NetworkPolicy that allows connections only from this namespace, the "
-                    + "namespaces in access.allowedNamespaces and the operator. Default: true for new RedisClusters. A "
-                    + "RedisCluster created before this field existed gets no NetworkPolicy and reports that in its status.")
+                    + "namespaces in access.allowedNamespaces and the operator. Default: true for a new "
+                    + "RedisCluster, and otherwise the state that the condition NetworkIsolated reports.")
     private Boolean enabled;
 }

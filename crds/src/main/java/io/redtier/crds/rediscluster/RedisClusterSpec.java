@@ -412,8 +412,8 @@ public class RedisClusterSpec {
 
     // No default in the schema: the API server would also fill it in for existing objects, which would restart them.
     @JsonPropertyDescription("The service mesh that the pods join. Changing it restarts the pods. Default: Excluded"
-            + " for new RedisClusters. The pods of a RedisCluster created before this field existed follow the"
-            + " settings of their namespace.")
+            + " for a new RedisCluster. Without the condition InServiceMesh, the pods follow the settings of their"
+            + " namespace.")
     private ServiceMesh serviceMesh;
 
     @JsonPropertyDescription(

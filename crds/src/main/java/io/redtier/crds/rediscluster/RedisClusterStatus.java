@@ -131,8 +131,7 @@ public class RedisClusterStatus {
     private SourceStatus source;
 
     @JsonPropertyDescription(
-            "Secret entries, as name/key, that spec.auth already referenced before the label redtier.io/use=allowed "
-                    + "was required. They keep working without the label.")
+            "Secret entries of spec.auth, as name/key, that keep working without the label redtier.io/use=allowed.")
     private List<String> unlabelledPasswords;
 
     @JsonPropertyDescription(

@@ -74,7 +74,7 @@ public class SentinelSpec {
             "Whether a primary rejects writes while it has no replica and reaches neither a majority of"
                     + " the sentinels nor the operator. A failover would discard these writes. If the other pods and the operator"
                     + " are down rather than cut off, writes fail although no failover can happen. Changing it restarts no pod."
-                    + " Default: true, but false for a RedisCluster created before 1.0.0.")
+                    + " Default: true, but false without the condition IsolationFencing.")
     private Boolean fenceIsolatedPrimary;
 
     @JsonPropertyDescription(
