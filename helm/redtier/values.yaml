@@ -36,11 +36,11 @@ egress:
 aggregateClusterRoles: true
 
 # Whether a ValidatingAdmissionPolicy rejects the deletion of RedisClusters that have the annotation
-# redtier.io/protected=true. The policy is not created on Kubernetes before 1.30, or when watchNamespaces is set.
+# redtier.io/protected=true. The policy is not created when watchNamespaces is set.
 deletionProtection: true
 
 # Number of operator pods. They use leader election: one pod is the leader, and the others stand by. A standby takes
-# over about 1 s after the leader shuts down gracefully. If the leader is killed, a standby takes over when the Lease
+# over within seconds after a graceful shutdown. If the leader is killed, a standby takes over when the Lease
 # expires, after about 15 s. With replicas: 1, the Lease lasts 30 s.
 # Run at least two pods for high availability. Only the operator points a RedisCluster's Service to the new primary
 # after a failover, and one Kubernetes node failure can take down both the primary and the leader.
@@ -59,8 +59,8 @@ crds:
   # deleting them deletes every RedisCluster and its data.
   install: true
 
-# Sidecar injection for pods with the label redtier.io/inject; see docs/sidecar.md. The gateway for clients outside
-# Kubernetes uses the same image; see docs/clients.md.
+# Sidecar injection for pods with the label redtier.io/inject; see docs/sidecar.md. The external access proxy uses the
+# same image; see docs/networking.md.
 injection:
   # Whether to install the admission webhook that injects the sidecar.
   enabled: true
