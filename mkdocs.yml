@@ -17,6 +17,7 @@ nav:
       - Platforms: platforms.md
       - Production: production.md
       - Upgrade and roll back: upgrade.md
+      - upgrade-notes.md
   - Operate Redis:
       - rediscluster.md
       - storage.md
@@ -85,7 +86,6 @@ nav:
       - tracing.md
       - performance.md
       - versions.md
-      - upgrade-notes.md
       - changelog.md
   - Contribute:
       - contributing.md
