@@ -43,7 +43,7 @@ nav:
           - leaked-credentials.md
           - troubleshooting.md
   - Use from apps:
-      - Build a shop in Python or JavaScript: python-and-javascript.md
+      - Caches, sessions and jobs in Python or JavaScript: python-and-javascript.md
       - clients.md
       - policies.md
       - caches.md
