@@ -3155,16 +3155,15 @@ spec:
                       Spring Session and Redisson need to rename keys in Cluster mode,
                       and whether that user and workloads may run BF.LOADCHUNK and
                       CF.LOADCHUNK. A crafted payload can crash or take over the server.
-                      Default: false, but a RedisCluster created before 1.3.0 keeps
-                      the LOADCHUNK commands.'
+                      Default: false, but LOADCHUNK is allowed if the users'' Secret
+                      lacks deny-loadchunk.'
                     type: boolean
                   bindingUser:
                     description: 'The user whose credentials are in the Secret <name>-binding.
                       Client: a user for apps that can access all data but cannot
                       reconfigure the server. Administrator: the user with all permissions.
-                      Default: Client for new RedisClusters. A RedisCluster created
-                      before this field existed keeps Administrator and reports that
-                      in its status.'
+                      Default: the user that the Secret already has, and Client for
+                      a new RedisCluster.'
                     enum:
                     - Administrator
                     - Client
@@ -4669,8 +4668,8 @@ spec:
                     description: 'Whether the operator manages a NetworkPolicy that
                       allows connections only from this namespace, the namespaces
                       in access.allowedNamespaces and the operator. Default: true
-                      for new RedisClusters. A RedisCluster created before this field
-                      existed gets no NetworkPolicy and reports that in its status.'
+                      for a new RedisCluster, and otherwise the state that the condition
+                      NetworkIsolated reports.'
                     type: boolean
                 type: object
               paused:
@@ -5383,8 +5382,7 @@ spec:
                       the operator. A failover would discard these writes. If the
                       other pods and the operator are down rather than cut off, writes
                       fail although no failover can happen. Changing it restarts no
-                      pod. Default: true, but false for a RedisCluster created before
-                      1.0.0.'
+                      pod. Default: true, but false without the condition IsolationFencing.'
                     type: boolean
                   parallelSyncs:
                     default: 1
@@ -5501,9 +5499,8 @@ spec:
                 type: string
               serviceMesh:
                 description: 'The service mesh that the pods join. Changing it restarts
-                  the pods. Default: Excluded for new RedisClusters. The pods of a
-                  RedisCluster created before this field existed follow the settings
-                  of their namespace.'
+                  the pods. Default: Excluded for a new RedisCluster. Without the
+                  condition InServiceMesh, the pods follow the settings of their namespace.'
                 enum:
                 - Excluded
                 - Istio
@@ -6764,9 +6761,8 @@ spec:
                     type: string
                 type: object
               unlabelledPasswords:
-                description: Secret entries, as name/key, that spec.auth already referenced
-                  before the label redtier.io/use=allowed was required. They keep
-                  working without the label.
+                description: Secret entries of spec.auth, as name/key, that keep working
+                  without the label redtier.io/use=allowed.
                 items:
                   type: string
                 type: array
