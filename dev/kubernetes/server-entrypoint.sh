@@ -4,7 +4,9 @@ set -e
 case ${1:-} in
   -* | *.conf) set -- @NAME@-server "$@" ;;
 esac
-[ "$(umask)" != 0022 ] || umask 0077
+case $(umask) in
+  0022) umask 0077 ;;
+esac
 if [ "$1:$(id -u)" = @NAME@-server:0 ]; then
   chown -R @NAME@ .
   set -- setpriv --reuid @NAME@ --regid @NAME@ --clear-groups "$@"
