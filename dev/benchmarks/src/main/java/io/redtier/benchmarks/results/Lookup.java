@@ -50,14 +50,12 @@ final class Lookup {
                 .anyMatch(result -> Run.key(result).equals(key));
     }
 
-    /** Returns a sentence with the dates of the results that were read, which says so if they come from several runs. */
+    /** Returns a sentence with the dates and the commit of the results that were read, or says that they have several commits. */
     String origin() {
-        String dates = sources.stream()
-                .map(run -> run.date() + (run.machine().contains("busy host") ? " on a busy host" : ""))
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(", "));
-        return (sources.size() == 1 ? "Measured: " : "From " + sources.size() + " separate measurements: ") + dates
-                + ".";
+        List<String> commits = sources.stream().map(Run::commit).distinct().toList();
+        String dates = sources.stream().map(Run::date).distinct().sorted().collect(Collectors.joining(", "));
+        return commits.size() == 1
+                ? "Measured: " + dates + ", commit " + commits.getFirst() + "."
+                : "From " + commits.size() + " separate measurements: " + dates + ".";
     }
 }

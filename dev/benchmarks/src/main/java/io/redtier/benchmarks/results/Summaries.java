@@ -13,7 +13,6 @@ final class Summaries {
 
     private static final String KILL = ": kill -9 of a primary, write pause (median of 10)";
     private static final String SLOWEST_KILL = ": kill -9 of a primary, write pause (longest of 10)";
-    private static final String WORKLOAD = "1000 policies of one workload";
     private static final String CLUSTERS = "200 RedisClusters with 280 pods";
     private static final String POLICIES = "5000 policies of 500 workloads on 125 RedisClusters";
 
@@ -47,7 +46,7 @@ final class Summaries {
     }
 
     private String headline() {
-        return header("Measurement", "Redtier", "Compared with the alternative")
+        return header("Measurement", "Redtier", "Comparison")
                 + new ThroughputTables(results).headlineRows()
                 + row(
                         "The sidecar's cost per pod",
@@ -63,7 +62,6 @@ final class Summaries {
 
     private String operator() {
         return header("Resources", "Peak resident memory", "Heap in use")
-                + operatorRow(WORKLOAD, WORKLOAD)
                 + row(
                         "2000 policies of 200 workloads on 50 RedisClusters",
                         mebibytes(value("policies", "resident memory, the most")),
@@ -81,7 +79,6 @@ final class Summaries {
 
     private String operatorCpu() {
         return header("Resources", "CPU while nothing changes")
-                + row(WORKLOAD, millicores(value("size", WORKLOAD + ": CPU while idle")))
                 + row(CLUSTERS, millicores(value("idle", "200 idle RedisClusters: CPU of the operator")))
                 + row(POLICIES, millicores(value("size", "5000 policies: CPU while idle")));
     }
@@ -95,7 +92,7 @@ final class Summaries {
     }
 
     private String sidecarMemory() {
-        return mebibytes(MEMORY_GOAL_MIB / ratio("sidecar", "sidecar-memory / 160 MiB / 32"));
+        return mebibytes(MEMORY_GOAL_MIB / ratio("sidecar", "sidecar-memory-distinct-keys / 160 MiB / 32"));
     }
 
     private String latencyRow(String label, String name) {

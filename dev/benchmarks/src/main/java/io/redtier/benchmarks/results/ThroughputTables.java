@@ -13,7 +13,7 @@ final class ThroughputTables {
     private static final String NETWORK = "network";
     private static final Peer NGINX = new Peer("nginx", "nginx with a local cache", true);
     private static final Comparison HITS = new Comparison(
-            "Cache hits in Java",
+            "Reads of a cached value from Redis, in a Java app",
             "cache-hit",
             64,
             64,
@@ -22,7 +22,7 @@ final class ThroughputTables {
                     new Peer("GET and the same decoding", "Jedis", true),
                     new Peer("the same through Valkey GLIDE", "Valkey GLIDE", false)));
     private static final Comparison DECISIONS = new Comparison(
-            "Rate-limit decisions in Java",
+            "Checks of a rate limit, in a Java app",
             "limiter-peers",
             64,
             64,
@@ -31,7 +31,7 @@ final class ThroughputTables {
                     new Peer("Redisson RRateLimiter", "Redisson", true),
                     new Peer("GET+SET script through Lettuce", "a minimal script through Lettuce", false)));
     private static final Comparison LIMITED = new Comparison(
-            "Rate-limited requests through the sidecar",
+            "HTTP requests that the sidecar checks against a limit, and forwards",
             "sidecar-shared-limit",
             32,
             256,
@@ -39,7 +39,11 @@ final class ThroughputTables {
                     new Peer("nginx with Lua and Redis", "nginx with Lua and Redis", true),
                     new Peer("Traefik with Redis", "Traefik with Redis", true)));
     private static final Comparison CACHED = new Comparison(
-            "Rate-limited responses from the sidecar's shared cache", "sidecar-cached-nginx", 32, 256, List.of(NGINX));
+            "HTTP requests that the sidecar checks against a limit, and answers from Redis",
+            "sidecar-cached-nginx",
+            32,
+            256,
+            List.of(NGINX));
 
     private final Lookup results;
 

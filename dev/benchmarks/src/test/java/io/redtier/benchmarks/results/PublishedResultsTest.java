@@ -112,7 +112,7 @@ class PublishedResultsTest {
     }
 
     @Test
-    void aSummarySaysWhetherItsFiguresComeFromSeveralRuns() throws IOException {
+    void aSummarySaysWhetherItsFiguresComeFromSeveralCommits() throws IOException {
         publish("first", list(figure("a", 1), figure("b", 2)));
         publish("second", list(figure("c", 3)));
         Lookup results = new Lookup(new ResultFiles(checkout).read());
