@@ -41,7 +41,7 @@ docs() {
 # The release profile lists the public packages.
 build_javadoc() {
   cd "$ROOT" && exec ./mvnw -B -ntp -Prelease -pl "$JAVADOC_MODULES" javadoc:aggregate \
-    -DskipExtensionValidation=true -Dspotless.check.skip=true -Dlint.skip \
+    -DskipExtensionValidation=true -Dspotless.check.skip=true -Dlint.skip -Dmaven.javadoc.disableNoFonts=true \
     -Ddoctitle='Redtier Java API' -Dwindowtitle='Redtier Java API'
 }
 
