@@ -92,7 +92,7 @@ class ManualManifestsTest {
         "/spec/mode, Sentinel",
         "/spec/replicas, 2",
         "/spec/memory/policy, noeviction",
-        "/spec/memory/maxMemoryPercentOfLimit, 40",
+        "/spec/resources/limits/memory, 2Gi",
         "/spec/persistence/mode, AppendOnly",
         "/spec/scheduling/node/spread, Required",
         "/spec/tls/enabled, true",
