@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * @param revision of the document that is waited for
  * @param since when it is
  * @param reports by instance
- * @param complete when every RedisCluster of the document answered last
+ * @param keptUntil when the reports are dropped unless every RedisCluster answers; {@link Instant#MAX} while all do
  * @param silent ready pods that do not report
  * @param podsVersion the version of the workload's pods before they were compared with the reports
  * @param at when anybody was asked last
@@ -29,7 +29,7 @@ record InstanceReportCache(
         String revision,
         Instant since,
         Map<String, InstanceReport> reports,
-        Instant complete,
+        Instant keptUntil,
         SilentPods silent,
         String podsVersion,
         Instant at) {
@@ -47,7 +47,7 @@ record InstanceReportCache(
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     /** How often to ask for those that lag longer, and for those that may have come since. */
     private static final Duration LATE = Duration.ofSeconds(5);
-    /** How long a report counts whose Redis does not answer any more; Redis keeps one as long. */
+    /** How long reports count after the first query that their Redis does not answer. */
     private static final Duration MEMORY = Duration.ofSeconds(30);
 
     /** Up to this number of reports, each pod that becomes ready is checked immediately. */
@@ -63,19 +63,20 @@ record InstanceReportCache(
     InstanceReportCache waitingFor(String newRevision, Instant now) {
         return newRevision.equals(revision)
                 ? this
-                : new InstanceReportCache(newRevision, now, reports, complete, silent, podsVersion, Instant.MIN);
+                : new InstanceReportCache(newRevision, now, reports, keptUntil, silent, podsVersion, Instant.MIN);
     }
 
     /**
-     * What is known with new answers. An instance reports to each RedisCluster that its document names; the newest of its
-     * reports counts. What those said that do not answer now is not forgotten at once.
+     * Returns the state after a query. An instance reports to each RedisCluster that its document names, and its newest
+     * report counts. Earlier reports remain for a while if a RedisCluster does not answer, as during a switchover.
      *
      * @param answers reports as they were written, by instance, of the RedisClusters that answered
      * @param all whether that is all of them
      */
     InstanceReportCache answered(Map<ClusterId, Map<String, String>> answers, boolean all, Instant now) {
         Map<String, InstanceReport> newest = new TreeMap<>();
-        if (!all && now.isBefore(complete.plus(MEMORY))) {
+        Instant until = all ? Instant.MAX : Collections.min(List.of(keptUntil, now.plus(MEMORY)));
+        if (!all && now.isBefore(until)) {
             newest.putAll(reports);
         }
         answers.values()
@@ -84,7 +85,7 @@ record InstanceReportCache(
                                 instance,
                                 report,
                                 (one, other) -> other.generation() >= one.generation() ? other : one))));
-        return new InstanceReportCache(revision, since, newest, all ? now : complete, silent, podsVersion, now);
+        return new InstanceReportCache(revision, since, newest, until, silent, podsVersion, now);
     }
 
     /**
@@ -119,7 +120,7 @@ record InstanceReportCache(
     }
 
     private InstanceReportCache with(SilentPods next, String version) {
-        return new InstanceReportCache(revision, since, reports, complete, next, version, at);
+        return new InstanceReportCache(revision, since, reports, keptUntil, next, version, at);
     }
 
     /** Returns whether a pod may have become ready while the condition waits for none. */
@@ -183,7 +184,7 @@ record InstanceReportCache(
         if (!silent.awaited().isEmpty()) {
             return growing(Duration.between(silent.since(), at));
         }
-        boolean fromMemory = complete.isBefore(at) && now.isBefore(complete.plus(MEMORY));
+        boolean fromMemory = !keptUntil.equals(Instant.MAX) && now.isBefore(keptUntil);
         return isAwaited || fromMemory ? LATE : verifyEvery;
     }
 

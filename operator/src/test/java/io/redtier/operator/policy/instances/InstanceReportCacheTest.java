@@ -40,13 +40,24 @@ class InstanceReportCacheTest {
         assertThat(silent.next(DOCUMENT, NOW.plusSeconds(20), VERIFY))
                 .as("asked again soon")
                 .isEqualTo(NOW.plusSeconds(25));
-        assertThat(silent.answered(Map.of(), false, NOW.plusSeconds(31)).reports())
-                .as("what is older than Redis would keep it")
+        assertThat(silent.answered(Map.of(), false, NOW.plusSeconds(50)).reports())
+                .as("30 s after the first query without an answer")
                 .isEmpty();
         assertThat(settled.answered(Map.of(ONE, Map.of()), true, NOW.plusSeconds(20))
                         .reports())
                 .as("a Redis that answers is believed")
                 .isEmpty();
+    }
+
+    @Test
+    void keepsTheReportsIfTheRegularQueryFails() {
+        Instant due = settled.next(DOCUMENT, NOW, VERIFY);
+        InstanceReportCache failed = settled.answered(Map.of(), false, due);
+
+        assertThat(failed.instances()).isEqualTo(settled.instances());
+        assertThat(failed.next(DOCUMENT, due, VERIFY)).isEqualTo(due.plusSeconds(5));
+        assertThat(failed.answered(Map.of(), false, due.plusSeconds(29)).instances())
+                .isEqualTo(settled.instances());
     }
 
     @Test
