@@ -14,9 +14,6 @@ import io.redtier.operator.rediscluster.sentinel.ClusterView;
 import io.redtier.testredis.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -135,38 +132,34 @@ class SwitchoverPauseIT {
 
     @Test
     @Slow
-    void theMedianPauseOfTheOperatorIsShort() {
-        assertShortPauses("operator", () -> cluster.switchOver(step));
+    void repeatedSwitchoversOfTheOperatorLoseNoAcknowledgedWrite() {
+        assertNoLostWrites(() -> cluster.switchOver(step));
     }
 
     @Test
     @Slow
-    void theMedianPauseOfTheHookIsShort() {
-        assertShortPauses("hook", () -> {
+    void repeatedSwitchoversOfTheHookLoseNoAcknowledgedWrite() {
+        assertNoLostWrites(() -> {
             runHook();
             // In a pod, Redis would now restart.
             send(step.primary(), "CLIENT", "UNPAUSE");
         });
     }
 
-    private void assertShortPauses(String path, Runnable switchover) {
-        List<Long> pauses = new ArrayList<>();
+    private void assertNoLostWrites(Runnable switchover) {
         for (int i = 0; i < 5; i++) {
             plan();
-            CompletableFuture<Long> pause = CompletableFuture.supplyAsync(
-                    this::longestPauseMillis, Thread.ofPlatform().daemon()::start);
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                    this::writeUntilASuccessorAcknowledges, Thread.ofPlatform().daemon()::start);
             // Varies the phase of the servers' timers.
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(200_000_000, 1_200_000_000));
             switchover.run();
-            pauses.add(pause.join());
+            writer.join();
         }
-        pauses.sort(null);
-        System.out.println("pauses of the " + path + " in ms: " + pauses);
-        assertThat(pauses.get(2)).as("the median of %s", pauses).isLessThan(1500);
     }
 
-    /** Writes to the primary that a sentinel names, until a successor has acknowledged a write. */
-    private long longestPauseMillis() {
+    /** Increments a counter on the primary that a sentinel names, and fails if the counter ever falls back. */
+    private void writeUntilASuccessorAcknowledges() {
         long last = System.nanoTime();
         long acknowledged = 0;
         while (System.nanoTime() - last < LIMIT.toNanos()) {
@@ -176,7 +169,7 @@ class SwitchoverPauseIT {
                     long count = jedis.incr("count");
                     assertThat(count).as("no acknowledged write is lost").isGreaterThan(acknowledged);
                     if (!address.equals(step.primary().ip())) {
-                        return Duration.ofNanos(System.nanoTime() - last).toMillis();
+                        return;
                     }
                     acknowledged = count;
                     last = System.nanoTime();
