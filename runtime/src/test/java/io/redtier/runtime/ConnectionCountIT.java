@@ -60,11 +60,31 @@ class ConnectionCountIT {
         servers.close();
     }
 
-    /** A stall of 50 ms makes the pool grow for some seconds, so the measurement slides until it covers three calm seconds. */
     @ParameterizedTest
     @EnumSource(ClusterEntry.Mode.class)
     void usesSixConnectionsPerNodeAndOpensNoOthers(ClusterEntry.Mode mode) {
         start(mode);
+
+        assertLightLoadUsesSixConnections();
+    }
+
+    /** One caller makes the requests of the last minute. With many callers, any stall would be another burst. */
+    @Test
+    @Slow
+    void closesTheConnectionsOfABurstWithinAMinute() {
+        start(ClusterEntry.Mode.Standalone);
+        burst();
+        assertLightLoadUsesSixConnections();
+
+        await().atMost(Duration.ofSeconds(200)).untilAsserted(() -> {
+            burst();
+            load(1, 59, 0);
+            assertThat(connections(nodes.get(0))).hasSizeLessThanOrEqualTo(MAX_CONNECTIONS);
+        });
+    }
+
+    /** A stall of 50 ms makes the pool grow for some seconds, so the measurement slides until it covers three calm seconds. */
+    private void assertLightLoadUsesSixConnections() {
         Deque<List<String>> history = new ArrayDeque<>();
         Runnable oneSecond = () -> {
             history.add(opened());
@@ -88,21 +108,6 @@ class ConnectionCountIT {
                 });
     }
 
-    @Test
-    @Slow
-    void closesTheConnectionsOfABurstWithinAMinute() {
-        start(ClusterEntry.Mode.Standalone);
-
-        await().atMost(Duration.ofSeconds(280)).untilAsserted(() -> {
-            load(2, 0);
-            assertThat(connections(nodes.get(0))).hasSizeGreaterThan(MAX_CONNECTIONS);
-            List<String> opened = opened();
-            lightLoad(59);
-            assertThat(connections(nodes.get(0))).hasSizeLessThanOrEqualTo(MAX_CONNECTIONS);
-            assertThat(opened()).isEqualTo(opened);
-        });
-    }
-
     private static List<String> connections(Jedis node) {
         return node.clientList()
                 .lines()
@@ -117,14 +122,21 @@ class ConnectionCountIT {
                 .toList();
     }
 
-    private void lightLoad(int seconds) {
-        // With the 5 ms of a request, each caller makes five requests per second.
-        load(seconds, 195);
+    private void burst() {
+        eventually().untilAsserted(() -> {
+            load(CALLERS, 2, 0);
+            assertThat(connections(nodes.get(0))).hasSizeGreaterThan(MAX_CONNECTIONS);
+        });
     }
 
-    private void load(int seconds, int meanPauseMillis) {
+    private void lightLoad(int seconds) {
+        // With the 5 ms of a request, each caller makes five requests per second.
+        load(CALLERS, seconds, 195);
+    }
+
+    private void load(int callers, int seconds, int meanPauseMillis) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        Crowd.of(CALLERS, caller -> {
+        Crowd.of(callers, caller -> {
                     while (true) {
                         long pause = (long) (ThreadLocalRandom.current().nextExponential() * meanPauseMillis * 1e6);
                         if (pause >= end - System.nanoTime()) {
