@@ -66,7 +66,7 @@ class PagePauseIT {
                 messages = browser.evaluate(PRESS.formatted("pause")).asText();
                 hits = browser.evaluate(HITS).asLong() - before;
                 outcome = browser.text("[data-trouble=pause] ~ .outcome");
-                if (messages.contains("unavailable") && !outcome.contains("Not recovered")) {
+                if (messages.contains("unavailable") && outcome.contains("Recovered")) {
                     break;
                 }
             }
@@ -77,10 +77,10 @@ class PagePauseIT {
                             .asBoolean())
                     .as("the chart has a band")
                     .isTrue();
-            assertThat(hits).as("hits since the pause began").isGreaterThanOrEqualTo(1000);
             assertThat(outcome)
                     .containsSubsequence("With the pause", "bypassed the cache", "Recovered")
                     .endsWith("1,000 requests, 0 database queries, 1,000 hits.");
+            assertThat(hits).as("hits since the pause began").isGreaterThanOrEqualTo(1000);
             awaitAvailable(browser);
         }
     }
