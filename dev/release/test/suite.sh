@@ -58,6 +58,7 @@ install_release_test_programs() {
   ensure_tools
   ensure_programs podman:podman runc:runc docker-registry:docker-registry gpg:gpg gpg-agent:gpg-agent gpgv:gpgv jq:jq zip:zip ip:iproute2 \
     python3:python3 /usr/bin/jsonschema:python3-jsonschema
+  ensure_client_tools
   ensure_conda_program cosign "$COSIGN_VERSION"
   ensure_conda_program syft "$SYFT_VERSION"
 }
@@ -69,10 +70,13 @@ run_release_test_stage() {
     # Maven downloads dependencies.
     libraries | programs) release_with_test_keys env "$1" ;;
     publish) publish_once ;;
-    source | charts | images | files | sboms | sign) release_with_test_keys offline "$1" ;;
     *)
-      download_release
-      "check_${1//-/_}"
+      if is_among "$1" "${RELEASE_STAGES[@]}"; then
+        release_with_test_keys offline "$1"
+      else
+        download_release
+        "check_${1//-/_}"
+      fi
       ;;
   esac
 }
