@@ -1,5 +1,6 @@
 package io.redtier.sidecar.recovery;
 
+import io.redtier.runtime.redis.ScheduledCalls;
 import io.redtier.testredis.RestartableRedis;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.stream.Stream;
 /** Counts the threads and connections of the two library instances and the sidecar of a scenario. */
 final class Resources {
     private static final int CLIENTS = 3;
+    /** In Cluster mode, one for each shard and one for the slot that moves. */
+    private static final int QUEUES = 4;
+
     private static final String SUBSCRIPTIONS = "subscriptions";
     private static final String POOLED = "pooled connections per Redis node";
     /** Replication, sentinels, slot migration and this test. */
@@ -33,6 +37,7 @@ final class Resources {
             Map.entry("redtier-permit-renewal", 4),
             Map.entry("redtier-write-behind", 4),
             Map.entry("redtier-queue", 8),
+            Map.entry("redtier-job-heartbeat", QUEUES * ScheduledCalls.THREADS),
             Map.entry("redtier-limits", 16));
 
     private Resources() {}
@@ -44,7 +49,7 @@ final class Resources {
         Arrays.stream(threads, 0, group.enumerate(threads))
                 .map(Thread::getName)
                 .filter(name -> name.startsWith("redtier-"))
-                .map(name -> name.replaceAll("(?<=redtier-queue).*|-[0-9]+$|-\\[.*", ""))
+                .map(name -> name.replaceAll("(?<=redtier-queue|redtier-job-heartbeat).*|-[0-9]+$|-\\[.*", ""))
                 .forEach(kind -> counts.merge(kind, 1, Integer::sum));
         for (RestartableRedis node : Stream.concat(redis.dataNodes.stream(), redis.sentinels.stream())
                 .toList()) {
