@@ -63,9 +63,9 @@ class LocalApiMemoryIT {
                         "@../sidecar-image/src/main/image/jvm.options",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName())
+                        // The tests' class path would take 8 MB of the heap.
+                        "-jar",
+                        "target/sidecar.jar")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment()
