@@ -40,7 +40,7 @@ spec:
   keyPrefix: "catalog:"
   caches:
     library: {loadLimit: {maxConcurrent: 10}}
-    pages: {loadLimit: {maxConcurrent: 10}, http: {paths: ["/pages/*"]}}
+    pages: {loadLimit: {maxConcurrent: 10}, http: {paths: ["/pages/*"], neutralHeaders: [X-Query-Millis]}}
     api: {loadLimit: {maxConcurrent: 10}}
 ---
 # The scenario scales it up when its policy is published.
