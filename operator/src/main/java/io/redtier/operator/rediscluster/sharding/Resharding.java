@@ -80,12 +80,19 @@ public final class Resharding {
                 // Who has just joined serves nothing for a moment, and not everybody has heard of it yet.
                 && primaries.stream()
                         .allMatch(node -> node.vitals().stateOk()
-                                && primaries.stream()
-                                        .allMatch(
-                                                other -> node.knowsAddressOf(other) && node.canOverrideEpochOf(other)))
+                                && primaries.stream().allMatch(other -> knowsEnoughAbout(node, other)))
                 && targetShards.all().stream()
                         .allMatch(shard -> shard.replicas().stream().allMatch(shard::isInSync))
                 && targetShards.added().stream().allMatch(shard -> spec.remainingMembers(shard) == 1 + spec.replicas());
+    }
+
+    /**
+     * Two primaries without slots claim nothing from each other, so their epochs may be equal. Redis never resolves that
+     * collision if the node that should act remembers a higher epoch, from when the other was a replica.
+     */
+    private static boolean knowsEnoughAbout(ShardNode node, ShardNode other) {
+        boolean bothEmpty = node.slots().isEmpty() && other.slots().isEmpty();
+        return node.knowsAddressOf(other) && (bothEmpty || node.canOverrideEpochOf(other));
     }
 
     List<Step> steps() {

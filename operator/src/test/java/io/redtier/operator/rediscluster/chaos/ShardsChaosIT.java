@@ -4,6 +4,8 @@ import static io.redtier.testredis.Waits.LIMIT;
 import static io.redtier.testredis.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redtier.crds.rediscluster.NodeRole;
+import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
 import io.redtier.operator.rediscluster.sharding.Slots;
 import io.redtier.testredis.Slow;
@@ -50,6 +52,24 @@ class ShardsChaosIT {
                 shop.apply(THREE);
                 awaitSizes(shop, sizes -> isEven(sizes, 3));
             });
+            FillerKeys.assertPresent(shop);
+        }
+    }
+
+    /** After a restart, every replica has the config epoch 0. */
+    @Test
+    void restartedReplicasBecomeNewShards() {
+        try (ClusterUnderTest shop = arena.shop("shards-restarted", Mode.Cluster, Mode.Cluster.onDisk(1))) {
+            shop.awaitHealthy();
+            FillerKeys.write(shop);
+            List<String> replicas = shop.status().getNodes().stream()
+                    .filter(node -> node.getRole() == NodeRole.Replica)
+                    .map(NodeStatus::getPod)
+                    .toList();
+            replicas.forEach(shop::kill);
+            shop.apply(Mode.Cluster.onDisk(-1).replace("shards: 3", "shards: 9"));
+            awaitSizes(shop, sizes -> isEven(sizes, 9));
+            shop.awaitHealthy(MOVE);
             FillerKeys.assertPresent(shop);
         }
     }

@@ -96,6 +96,24 @@ class ShardsHealthTest {
     }
 
     @Test
+    void newPrimariesWithEqualEpochsGetSlots() {
+        ShardsSpec six = new ShardsSpec(6, 0, 5000, false, false, "");
+        ModelCluster grown = model.as(six);
+        grown.scale(6);
+        ModelSteps steps = new ModelSteps(grown, ModelSteps.NEVER_KILLED);
+        ShardsPlanner.plan(grown.view(), six).steps().forEach(steps::execute);
+        grown.settle();
+        ModelServer first = grown.servers.get(4);
+        ModelServer second = grown.servers.get(5);
+        first.epoch = 0;
+        second.epoch = 0;
+        second.table.put(first.id, first.row());
+        first.table.put(second.id, new Row(second.ip, grown.servers.get(0).epoch + 1, Slots.NONE, ""));
+
+        assertThat(ShardsPlanner.plan(grown.view(), six).steps()).anyMatch(MoveSlots.class::isInstance);
+    }
+
+    @Test
     void anEpochThatItsOwnerForgotHoldsNothingUp() {
         Map<String, Row> heard = model.servers.get(0).table;
         heard.replaceAll((id, row) -> new Row(row.ip(), row.epoch() + 10, row.slots(), row.primaryId()));
