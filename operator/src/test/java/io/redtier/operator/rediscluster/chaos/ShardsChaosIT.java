@@ -56,17 +56,22 @@ class ShardsChaosIT {
         }
     }
 
-    /** After a restart, every replica has the config epoch 0. */
+    /** After a restart, every replica has the config epoch 0. The random node IDs decide whether several keep it. */
     @Test
     void restartedReplicasBecomeNewShards() {
         try (ClusterUnderTest shop = arena.shop("shards-restarted", Mode.Cluster, Mode.Cluster.onDisk(1))) {
             shop.awaitHealthy();
             FillerKeys.write(shop);
-            List<String> replicas = shop.status().getNodes().stream()
-                    .filter(node -> node.getRole() == NodeRole.Replica)
-                    .map(NodeStatus::getPod)
-                    .toList();
-            replicas.forEach(shop::kill);
+            for (NodeStatus node : shop.status().getNodes()) {
+                if (node.getRole() == NodeRole.Replica) {
+                    shop.kill(node.getPod());
+                } else {
+                    // A primary with the epoch 0 would make the replicas take other epochs.
+                    try (Jedis primary = shop.connectTo(node)) {
+                        primary.clusterBumpEpoch();
+                    }
+                }
+            }
             shop.apply(Mode.Cluster.onDisk(-1).replace("shards: 3", "shards: 9"));
             awaitSizes(shop, sizes -> isEven(sizes, 9));
             shop.awaitHealthy(MOVE);
