@@ -8,7 +8,10 @@ import io.redtier.manifests.read.ManifestReader;
 import io.redtier.manifests.read.SourceFile;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,10 +28,19 @@ class ManifestCheckFuzzTest {
     private static final Pattern JAVA_NAME =
             Pattern.compile("java\\.(lang|util|math|time)|io\\.fabric8|com\\.fasterxml|io\\.redtier\\.|[a-z]Exception");
 
+    private static final Path SEEDS =
+            Path.of("src/test/resources/io/redtier/manifests/check/ManifestCheckFuzzTestInputs/check");
+
+    /** Compiling the rules and instrumenting the classes would count toward the time limit of the first inputs. */
     @BeforeAll
-    static void compileTheRules() {
+    static void warmUp() throws IOException {
         Stream.of(ResourceKind.values())
                 .forEach(kind -> assertThat(kind.schema()).isNotNull());
+        try (Stream<Path> seeds = Files.list(SEEDS)) {
+            for (Path seed : seeds.toList()) {
+                ManifestCheck.of(List.of(new SourceFile("f", Files.readAllBytes(seed))), CheckOptions.DEFAULT);
+            }
+        }
     }
 
     @FuzzTest
