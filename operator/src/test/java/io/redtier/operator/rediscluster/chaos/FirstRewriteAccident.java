@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.redtier.crds.rediscluster.NodeStatus;
 import io.redtier.operator.rediscluster.ClusterUnderTest;
+import io.redtier.testredis.ServerLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +33,7 @@ record FirstRewriteAccident(ClusterUnderTest shop, EverySideWriters writers, Ran
                 .toList();
         // An append-only file has no replication ID, so a restart causes a full sync.
         replicas.forEach(this::kill);
-        eventually("a replica is in its first rewrite")
-                .until(() -> replicas.stream().anyMatch(node -> reports(node, "master_link_status:up", REWRITING)));
+        awaitFirstRewrite(replicas);
         AccidentRun.elapse(Duration.ofSeconds(2));
         boolean wholeShard = random.nextInt(3) > 0;
         replace(primary);
@@ -45,6 +45,20 @@ record FirstRewriteAccident(ClusterUnderTest shop, EverySideWriters writers, Ran
                     .filter(node -> !node.getPod().equals(victim.getPod()))
                     .forEach(this::kill);
         }
+    }
+
+    /** Valkey 9.1 needs no rewrite, so its accident follows the end of the sync. */
+    private void awaitFirstRewrite(List<NodeStatus> replicas) {
+        if (Mode.SERVER == ServerLine.VALKEY_9_1) {
+            awaitReport("a replica has restarted", replicas, "master_link_status:down");
+            awaitReport("a replica has finished its sync", replicas, "master_link_status:up");
+        } else {
+            awaitReport("a replica is in its first rewrite", replicas, "master_link_status:up", REWRITING);
+        }
+    }
+
+    private void awaitReport(String description, List<NodeStatus> nodes, String... fields) {
+        eventually(description).until(() -> nodes.stream().anyMatch(node -> reports(node, fields)));
     }
 
     private void replace(NodeStatus primary) {
