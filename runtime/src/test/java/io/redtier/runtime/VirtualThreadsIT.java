@@ -29,12 +29,11 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Virtual threads that wait in the library must leave their carrier threads to others. */
 @Timeout(180)
 class VirtualThreadsIT {
-    private static final int CALLERS = 10_000;
     private static final String PINNED = "jdk.VirtualThreadPinned";
 
     @RegisterExtension
@@ -52,9 +51,10 @@ class VirtualThreadsIT {
                 .withGeneration(1);
     }
 
+    /** Without shared round trips, each call waits for one of 16 connections, and thousands of callers would time out. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void noneOfTenThousandCallersPinsItsCarrier(boolean sharedRoundTrips) throws Exception {
+    @CsvSource({"true, 10000", "false, 400"})
+    void noCallerPinsItsCarrier(boolean sharedRoundTrips, int callers) throws Exception {
         try (Redtier redtier = Instances.patient()
                 .sharedRoundTrips(sharedRoundTrips)
                 .document(document())
@@ -65,13 +65,10 @@ class VirtualThreadsIT {
             try (Recording recording = new Recording()) {
                 recording.enable(PINNED).withoutThreshold().withStackTrace();
                 recording.start();
-                List<Throwable> failures = callAll(redtier, "key-", CALLERS);
+                List<Throwable> failures = callAll(redtier, "key-", callers);
                 recording.stop();
                 assertThat(pinnedIn(recording)).isEmpty();
-                if (sharedRoundTrips) {
-                    // Without them each caller would need a connection of its own.
-                    assertThat(failures).isEmpty();
-                }
+                assertThat(failures).isEmpty();
             }
         }
     }
@@ -110,6 +107,7 @@ class VirtualThreadsIT {
             recording.dump(file);
             return RecordingFile.readAllEvents(file).stream()
                     .filter(event -> event.getEventType().getName().equals(PINNED))
+                    .filter(event -> !initializesClass(event.getString("pinnedReason")))
                     .map(RecordedEvent::getStackTrace)
                     .filter(trace -> trace == null || !loadsClass(trace))
                     .map(String::valueOf)
@@ -118,6 +116,11 @@ class VirtualThreadsIT {
         } finally {
             Files.delete(file);
         }
+    }
+
+    /** The JVM pins the thread that initializes a class, and those that wait for it. */
+    private static boolean initializesClass(String reason) {
+        return reason.contains(".<clinit> on stack") || reason.startsWith("Waited for initialization of ");
     }
 
     /** Which pins for a moment, once for each class. */
