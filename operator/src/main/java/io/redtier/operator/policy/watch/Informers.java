@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.fabric8.kubernetes.client.informers.cache.Indexer;
 import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
 import io.redtier.operator.apiclient.BoundedStore;
 import io.redtier.operator.apiclient.Placeholder;
@@ -119,6 +120,17 @@ final class Informers {
         all.forEach(SharedIndexInformer::stop);
     }
 
+    /**
+     * Returns the objects under a key of an index. An update removes an object from the index and adds it again under the
+     * indexer's monitor, which fabric8 does not take for reads.
+     */
+    static <T> List<T> indexed(SharedIndexInformer<T> informer, String index, String key) {
+        Indexer<T> indexer = informer.getIndexer();
+        synchronized (indexer) {
+            return indexer.byIndex(index, key);
+        }
+    }
+
     private <T extends HasMetadata> SharedIndexInformer<T> register(
             SharedIndexInformer<T> informer, BiConsumer<T, T> changed) {
         informer.exceptionHandler((started, error) -> {
@@ -191,7 +203,7 @@ final class Informers {
 
         /** As {@link #byIndex}, but may return {@link Placeholder}s. */
         Stream<T> storedByIndex(String index, String key) {
-            return informers.stream().flatMap(informer -> informer.getIndexer().byIndex(index, key).stream());
+            return informers.stream().flatMap(informer -> indexed(informer, index, key).stream());
         }
 
         /** To be called before they are started. An indexer may read only metadata. */

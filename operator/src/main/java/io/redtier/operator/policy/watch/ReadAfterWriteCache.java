@@ -40,8 +40,9 @@ public final class ReadAfterWriteCache<T extends HasMetadata> {
 
     /** The object; null if there is none. */
     public T get(String namespace, String name) {
-        T informed = seen.find(namespace, name);
+        // In this order, because another reader removes the written object once the informer has it.
         T own = written.get(key(namespace, name));
+        T informed = seen.find(namespace, name);
         if (own == null) {
             return informed;
         }

@@ -79,7 +79,7 @@ final class RouteInformer {
         return informer == null
                 ? new Listing(List.of(), Optional.of(unavailable))
                 : new Listing(
-                        Placeholder.resolveAll(informer.getIndexer().byIndex(Cache.NAMESPACE_INDEX, namespace), client),
+                        Placeholder.resolveAll(Informers.indexed(informer, Cache.NAMESPACE_INDEX, namespace), client),
                         Optional.empty());
     }
 
