@@ -14,7 +14,7 @@ public interface StatefulPolicies {
 
     /**
      * Returns how many workloads have locks, queues or caches with the only copy in effect on the RedisCluster; empty while the
-     * policies are not known yet.
+     * policies are not known yet, or the namespace of one of its workloads is inaccessible.
      */
     OptionalLong workloadsNeedingAllKeys(RedisCluster cluster);
 }

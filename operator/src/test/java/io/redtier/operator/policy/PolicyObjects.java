@@ -28,7 +28,7 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
     }
 
     /** A RedisCluster that serves, with its Secret. */
-    void redisCluster(String namespace, String name, String memoryPolicy, String access) {
+    public void redisCluster(String namespace, String name, String memoryPolicy, String access) {
         redisClusterWithoutSecret(namespace, name, memoryPolicy, access);
         secret(namespace, name);
     }
@@ -145,7 +145,7 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
                 """.formatted(namespace, cluster, cluster, password)).create();
     }
 
-    void namespace(String name, String labels) {
+    public void namespace(String name, String labels) {
         client.resource("""
                         apiVersion: v1
                         kind: Namespace
@@ -153,7 +153,7 @@ public record PolicyObjects(KubernetesClient client, String redisHost, String pa
                         """.formatted(name, labels)).create();
     }
 
-    void deployment(String namespace, String name) {
+    public void deployment(String namespace, String name) {
         workload(new Workload(namespace, "Deployment", name));
     }
 

@@ -90,10 +90,11 @@ public final class PolicyWorld implements AutoCloseable {
     private Clock reportClock = Clock.systemUTC();
     private final Map<String, String> overrides = new HashMap<>();
     private Operator operator;
+    private PolicyWatch watch;
     private SidecarEvictions evictions;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
 
-    PolicyWorld(Path directory) {
+    public PolicyWorld(Path directory) {
         redis = RedisProcess.withPassword(directory, PASSWORD);
         cluster = EmbeddedCluster.builder()
                 .directory(directory.resolve("cluster"))
@@ -134,7 +135,7 @@ public final class PolicyWorld implements AutoCloseable {
         properties.putAll(overrides);
         Settings settings = Settings.with(properties);
         Clock clock = Clock.systemUTC();
-        PolicyWatch watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
+        watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
         PolicyReporter reporter =
                 new PolicyReporter(new EventRecorder(kubernetes, clock, settings.operator()), metrics, watch);
         RedisDocuments documents = new RedisDocuments(settings.operator());
@@ -217,7 +218,7 @@ public final class PolicyWorld implements AutoCloseable {
     }
 
     /** Another operator takes over, which knows only what the API server has. */
-    void restartOperator() {
+    public void restartOperator() {
         restartOperator(() -> {});
     }
 
@@ -239,13 +240,22 @@ public final class PolicyWorld implements AutoCloseable {
     }
 
     /** Another operator takes over, with these {@code watchNamespaces}, of which it can access only some. */
-    void restartOperator(List<String> watched, List<String> accessible) {
+    public void restartOperator(List<String> watched, List<String> accessible) {
         restartOperator(() -> {
             namespaces =
                     new WatchedNamespaces(Settings.with(Map.of("redtier.watch-namespaces", String.join(",", watched)))
                             .operator());
             namespaces.activate(accessible);
         });
+    }
+
+    /** Restarts the operator with an informer that receives no object of this resource. */
+    public void restartOperatorWithout(String resource) {
+        restartOperator(() -> operatorClient.silence(resource));
+    }
+
+    public PolicyWatch watch() {
+        return watch;
     }
 
     public KubernetesClient client() {

@@ -16,6 +16,7 @@ import io.redtier.operator.apiclient.BoundedClient;
 import io.redtier.operator.apiclient.TolerantSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +32,7 @@ final class RecordingClient implements AutoCloseable {
     private final List<String> readsOfAllSecrets = new CopyOnWriteArrayList<>();
     private volatile String lost;
     private volatile String denied;
+    private volatile String silenced;
 
     RecordingClient(EmbeddedCluster cluster) {
         try {
@@ -47,6 +49,9 @@ final class RecordingClient implements AutoCloseable {
                                                 .withCode(403)
                                                 .withMessage("forbidden")
                                                 .build());
+                                    }
+                                    if (silenced != null && path.endsWith(silenced)) {
+                                        builder.uri(selectingNothing(request.uri()));
                                     }
                                     if (request.method().equals("GET")
                                             && path.endsWith("/secrets")
@@ -77,6 +82,10 @@ final class RecordingClient implements AutoCloseable {
         return config;
     }
 
+    private static URI selectingNothing(URI uri) {
+        return URI.create(uri.toString().replace("labelSelector=", "labelSelector=never%3Dset%2C"));
+    }
+
     KubernetesClient client() {
         return client;
     }
@@ -101,6 +110,11 @@ final class RecordingClient implements AutoCloseable {
     /** Denies requests whose path has this ending, as RBAC would; null for none. */
     void deny(String ending) {
         denied = ending;
+    }
+
+    /** Lets the informers that start from now on receive no object of this resource, as if their watch were late. */
+    void silence(String resource) {
+        silenced = "/" + resource;
     }
 
     @Override

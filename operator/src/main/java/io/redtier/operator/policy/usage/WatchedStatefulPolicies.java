@@ -11,8 +11,10 @@ import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.QueueEntry;
+import io.redtier.runtime.document.Workload;
 import jakarta.inject.Singleton;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Counts the policies that the eviction of keys would harm. Thread-safe. */
@@ -38,18 +40,23 @@ final class WatchedStatefulPolicies implements StatefulPolicies {
                 : OptionalLong.empty();
     }
 
-    /** Reads the published documents, because a rejected policy keeps its earlier entries in effect. */
+    /**
+     * Reads the published documents, because a rejected policy keeps its earlier entries in effect. Finds them by the owners
+     * of key prefixes, which are known before a document is written, whereas an informer receives it later.
+     */
     @Override
     public OptionalLong workloadsNeedingAllKeys(RedisCluster cluster) {
         if (!watch.isComplete()) {
             return OptionalLong.empty();
         }
-        String id = ClusterId.of(cluster).text();
-        return OptionalLong.of(watch.policies().stream()
-                .flatMap(policy -> watch.publishedWith(policy).stream())
-                .distinct()
+        ClusterId id = ClusterId.of(cluster);
+        Set<Workload> workloads = watch.keyOwnership().workloadsOn(id);
+        if (workloads.stream().map(Workload::namespace).anyMatch(watch::isHidden)) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(workloads.stream()
                 .flatMap(workload -> PublishedDocuments.load(workload, watch).stream())
-                .filter(published -> withKeysToKeep(published.document()).anyMatch(id::equals))
+                .filter(published -> withKeysToKeep(published.document()).anyMatch(id.text()::equals))
                 .count());
     }
 
