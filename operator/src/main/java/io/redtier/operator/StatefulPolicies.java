@@ -13,8 +13,8 @@ public interface StatefulPolicies {
     OptionalLong countOn(RedisCluster cluster);
 
     /**
-     * Returns how many workloads have locks, queues or caches with the only copy in effect on the RedisCluster; empty while the
-     * policies are not known yet, or the namespace of one of its workloads is inaccessible.
+     * Returns how many workloads declare or still have locks, queues or caches with the only copy on the RedisCluster; empty
+     * while the policies are not known yet, or the namespace of one of its workloads is inaccessible.
      */
     OptionalLong workloadsNeedingAllKeys(RedisCluster cluster);
 }

@@ -299,7 +299,7 @@ public final class PolicyWorld implements AutoCloseable {
     }
 
     /** Lets no write of the operator through of which the path holds {@code part}; null for all again. */
-    void lose(String part) {
+    public void lose(String part) {
         operatorClient.lose(part);
     }
 

@@ -91,7 +91,7 @@ public final class SafeKeeping {
         return NEED_PERSISTENCE.contains(use.purpose());
     }
 
-    static boolean needsNoEviction(ClusterUse use) {
+    public static boolean needsNoEviction(ClusterUse use) {
         return CONTENT.containsKey(use.purpose());
     }
 

@@ -2,10 +2,12 @@ package io.redtier.operator.policy.usage;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
+import io.redtier.compiler.rules.SafeKeeping;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.StatefulPolicies;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.policy.watch.PublishedDocuments;
+import io.redtier.operator.policy.watch.TenantAccess;
 import io.redtier.runtime.document.CacheEntry;
 import io.redtier.runtime.document.LockEntry;
 import io.redtier.runtime.document.PolicyDocument;
@@ -13,13 +15,19 @@ import io.redtier.runtime.document.PolicyDocument.PreviousLocation;
 import io.redtier.runtime.document.QueueEntry;
 import io.redtier.runtime.document.Workload;
 import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Counts the policies that the eviction of keys would harm. Thread-safe. */
 @Singleton
 final class WatchedStatefulPolicies implements StatefulPolicies {
+
+    private static final Duration MAX_WATCH_DELAY = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final PolicyWatch watch;
 
@@ -40,24 +48,52 @@ final class WatchedStatefulPolicies implements StatefulPolicies {
                 : OptionalLong.empty();
     }
 
-    /**
-     * Reads the published documents, because a rejected policy keeps its earlier entries in effect. Finds them by the owners
-     * of key prefixes, which are known before a document is written, whereas an informer receives it later.
-     */
     @Override
     public OptionalLong workloadsNeedingAllKeys(RedisCluster cluster) {
-        if (!watch.isComplete()) {
+        if (!watch.isComplete() || !awaitSpec(cluster)) {
             return OptionalLong.empty();
         }
         ClusterId id = ClusterId.of(cluster);
-        Set<Workload> workloads = watch.keyOwnership().workloadsOn(id);
-        if (workloads.stream().map(Workload::namespace).anyMatch(watch::isHidden)) {
+        List<Workload> declaring = declaring(id);
+        Set<Workload> owners = watch.keyOwnership().workloadsOn(id);
+        if (owners.stream().map(Workload::namespace).anyMatch(watch::isHidden)) {
             return OptionalLong.empty();
         }
-        return OptionalLong.of(workloads.stream()
-                .flatMap(workload -> PublishedDocuments.load(workload, watch).stream())
-                .filter(published -> withKeysToKeep(published.document()).anyMatch(id.text()::equals))
+        return OptionalLong.of(Stream.concat(declaring.stream(), owners.stream().filter(owner -> isInEffect(owner, id)))
+                .distinct()
                 .count());
+    }
+
+    /** Waits until policies are checked against this spec. Until then, a new policy could be accepted for the earlier one. */
+    private boolean awaitSpec(RedisCluster cluster) {
+        long generation = cluster.getMetadata().getGeneration();
+        long end = System.nanoTime() + MAX_WATCH_DELAY.toNanos();
+        while (watch.cluster(ClusterId.of(cluster))
+                .filter(seen -> seen.object().getMetadata().getGeneration() >= generation)
+                .isEmpty()) {
+            if (System.nanoTime() - end > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return true;
+    }
+
+    /** Returns the workloads whose policies declare keys to keep. Their documents may be about to be published. */
+    private List<Workload> declaring(ClusterId id) {
+        return watch.policies().stream()
+                .filter(policy -> policy.uses().stream()
+                        .anyMatch(use -> use.cluster().equals(id) && SafeKeeping.needsNoEviction(use)))
+                .filter(policy -> new TenantAccess(watch, policy.id().namespace()).allows(id))
+                .flatMap(policy -> policy.targets().workloads().stream())
+                .toList();
+    }
+
+    /** Reads the published document, because a rejected policy keeps its earlier entries in effect. */
+    private boolean isInEffect(Workload workload, ClusterId id) {
+        return PublishedDocuments.load(workload, watch)
+                .filter(published -> withKeysToKeep(published.document()).anyMatch(id.text()::equals))
+                .isPresent();
     }
 
     /** Returns the Redis of each entry whose keys must not be evicted. */

@@ -39,12 +39,44 @@ class StatefulPoliciesMockTest {
     }
 
     @Test
-    void anAcceptedLockCountsBeforeTheInformerHasItsConfigMap() {
-        world.restartOperatorWithout("configmaps");
+    void aLockCountsWhileItsDocumentIsBeingPublished() {
+        world.lose("configmaps");
 
+        apply("shop", "redis", LOCKS);
+
+        world.eventually("the workload counts", () -> assertThat(workloads()).hasValue(1));
+        assertThat(world.document("shop")).isNull();
+    }
+
+    @Test
+    void theEarlierLockOfARejectedPolicyCountsBeforeTheInformerHasItsConfigMap() {
+        world.restartOperatorWithout("configmaps");
         accept("shop", LOCKS);
 
+        apply("shop", "missing", CACHES);
+
+        world.condition("shop", "catalog", "Accepted", "ClusterNotFound");
         assertThat(workloads()).hasValue(1);
+    }
+
+    @Test
+    void aPolicyDoesNotCountIfTheRedisClusterDeniesItsNamespace() {
+        world.objects().redisCluster("shop", "private", "noeviction", "");
+
+        apply("guest", "private", LOCKS);
+
+        world.condition("guest", "catalog", "Accepted", "NotAllowed");
+        world.eventually("no workload counts", () -> assertThat(workloads(cluster("private")))
+                .hasValue(0));
+    }
+
+    @Test
+    void theNumberIsUnknownWhilePoliciesAreCheckedAgainstAnEarlierSpec() {
+        accept("shop", CACHES);
+        RedisCluster edited = cluster("redis");
+        edited.getMetadata().setGeneration(edited.getMetadata().getGeneration() + 1);
+
+        assertThat(workloads(edited)).isEmpty();
     }
 
     @Test
@@ -70,16 +102,28 @@ class StatefulPoliciesMockTest {
     }
 
     private void accept(String namespace, String entries) {
-        world.objects().cachePolicy(namespace, "catalog", "{name: redis, namespace: shop}", namespace + ":", entries);
+        apply(namespace, "redis", entries);
         world.condition(namespace, "catalog", "Accepted", "Accepted");
     }
 
-    private OptionalLong workloads() {
-        RedisCluster cluster = world.client()
+    private void apply(String namespace, String cluster, String entries) {
+        String reference = "{name: %s, namespace: shop}".formatted(cluster);
+        world.objects().cachePolicy(namespace, "catalog", reference, namespace + ":", entries);
+    }
+
+    private RedisCluster cluster(String name) {
+        return world.client()
                 .resources(RedisCluster.class)
                 .inNamespace("shop")
-                .withName("redis")
+                .withName(name)
                 .get();
+    }
+
+    private OptionalLong workloads() {
+        return workloads(cluster("redis"));
+    }
+
+    private OptionalLong workloads(RedisCluster cluster) {
         return new WatchedStatefulPolicies(world.watch()).workloadsNeedingAllKeys(cluster);
     }
 }
