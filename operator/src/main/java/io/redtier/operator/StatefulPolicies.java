@@ -1,6 +1,8 @@
 package io.redtier.operator;
 
 import io.redtier.crds.rediscluster.RedisCluster;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Knows which policies keep more than cached values in a RedisCluster. */
@@ -13,8 +15,8 @@ public interface StatefulPolicies {
     OptionalLong countOn(RedisCluster cluster);
 
     /**
-     * Returns how many workloads declare or still have locks, queues or caches with the only copy on the RedisCluster; empty
+     * Names the workloads that declare or still have locks, queues or caches with the only copy on the RedisCluster; empty
      * while the policies are not known yet, or the namespace of one of its workloads is inaccessible.
      */
-    OptionalLong workloadsNeedingAllKeys(RedisCluster cluster);
+    Optional<List<String>> workloadsNeedingAllKeys(RedisCluster cluster);
 }

@@ -2,6 +2,7 @@ package io.redtier.operator.policy.usage;
 
 import io.redtier.compiler.rules.ClusterId;
 import io.redtier.compiler.rules.Policy.ClusterUse.Purpose;
+import io.redtier.compiler.rules.PublishedNames;
 import io.redtier.compiler.rules.SafeKeeping;
 import io.redtier.crds.rediscluster.RedisCluster;
 import io.redtier.operator.StatefulPolicies;
@@ -17,6 +18,7 @@ import io.redtier.runtime.document.Workload;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -49,19 +51,21 @@ final class WatchedStatefulPolicies implements StatefulPolicies {
     }
 
     @Override
-    public OptionalLong workloadsNeedingAllKeys(RedisCluster cluster) {
+    public Optional<List<String>> workloadsNeedingAllKeys(RedisCluster cluster) {
         if (!watch.isComplete() || !awaitSpec(cluster)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         ClusterId id = ClusterId.of(cluster);
         List<Workload> declaring = declaring(id);
         Set<Workload> owners = watch.keyOwnership().workloadsOn(id);
         if (owners.stream().map(Workload::namespace).anyMatch(watch::isHidden)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
-        return OptionalLong.of(Stream.concat(declaring.stream(), owners.stream().filter(owner -> isInEffect(owner, id)))
+        return Optional.of(Stream.concat(declaring.stream(), owners.stream().filter(owner -> isInEffect(owner, id)))
+                .map(PublishedNames::text)
                 .distinct()
-                .count());
+                .sorted()
+                .toList());
     }
 
     /** Waits until policies are checked against this spec. Until then, a new policy could be accepted for the earlier one. */

@@ -12,7 +12,6 @@ import io.redtier.operator.rediscluster.plan.ApprovalKind;
 import io.redtier.operator.rediscluster.plan.ApprovalRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Decides whether an edit that starts or ends eviction waits for an approval. Pure.
@@ -42,16 +41,16 @@ record EvictionChange(RedisCluster cluster, String before) {
     /**
      * Returns why the start of eviction has to wait; empty if it is harmless or approved.
      *
-     * @param workloads the number of workloads whose keys must not be evicted; empty if that is unknown
+     * @param workloads names of the workloads whose keys must not be evicted; empty if they are unknown
      * @param reduction the harm of a lower {@code maxmemory} in the same edit, which the approval also allows
      */
-    Optional<BlockingError> objectionToStart(OptionalLong workloads, Optional<String> reduction) {
-        if (workloads.equals(OptionalLong.of(0))) {
+    Optional<BlockingError> objectionToStart(Optional<List<String>> workloads, Optional<String> reduction) {
+        if (workloads.filter(List::isEmpty).isPresent()) {
             return Optional.empty();
         }
-        String owners = workloads.isEmpty()
-                ? "policies that the operator has not loaded yet"
-                : workloads.getAsLong() + (workloads.getAsLong() == 1 ? " workload" : " workloads");
+        String owners = workloads
+                .map(names -> "the policies of " + Listing.names(names))
+                .orElse("policies that the operator has not loaded yet");
         return objection(
                 request(ApprovalKind.StartEviction, "the keys that Redis evicts, including " + KEPT_DATA),
                 "Redis could evict the data of " + owners + ": " + KEPT_DATA,

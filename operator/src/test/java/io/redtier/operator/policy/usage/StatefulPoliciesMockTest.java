@@ -8,7 +8,7 @@ import io.redtier.operator.policy.PolicyWorld;
 import io.redtier.testredis.NeedsLinux;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,8 @@ class StatefulPoliciesMockTest {
 
         apply("shop", "redis", LOCKS);
 
-        world.eventually("the workload counts", () -> assertThat(workloads()).hasValue(1));
+        world.eventually(
+                "the workload counts", () -> assertThat(workloads()).hasValue(List.of("Deployment shop/catalog")));
         assertThat(world.document("shop")).isNull();
     }
 
@@ -56,7 +57,7 @@ class StatefulPoliciesMockTest {
         apply("shop", "missing", CACHES);
 
         world.condition("shop", "catalog", "Accepted", "ClusterNotFound");
-        assertThat(workloads()).hasValue(1);
+        assertThat(workloads()).hasValue(List.of("Deployment shop/catalog"));
     }
 
     @Test
@@ -67,11 +68,11 @@ class StatefulPoliciesMockTest {
 
         world.condition("guest", "catalog", "Accepted", "NotAllowed");
         world.eventually("no workload counts", () -> assertThat(workloads(cluster("private")))
-                .hasValue(0));
+                .hasValue(List.of()));
     }
 
     @Test
-    void theNumberIsUnknownWhilePoliciesAreCheckedAgainstAnEarlierSpec() {
+    void theWorkloadsAreUnknownWhilePoliciesAreCheckedAgainstAnEarlierSpec() {
         accept("shop", CACHES);
         RedisCluster edited = cluster("redis");
         edited.getMetadata().setGeneration(edited.getMetadata().getGeneration() + 1);
@@ -82,18 +83,18 @@ class StatefulPoliciesMockTest {
     @Test
     void aLockCountsThroughARestartUntilItsPolicyIsDeleted() {
         accept("shop", CACHES);
-        assertThat(workloads()).hasValue(0);
+        assertThat(workloads()).hasValue(List.of());
         accept("guest", LOCKS);
 
         world.restartOperator();
-        assertThat(workloads()).hasValue(1);
+        assertThat(workloads()).hasValue(List.of("Deployment guest/catalog"));
 
         world.client().resources(CachePolicy.class).inNamespace("guest").delete();
-        world.eventually("no workload counts", () -> assertThat(workloads()).hasValue(0));
+        world.eventually("no workload counts", () -> assertThat(workloads()).hasValue(List.of()));
     }
 
     @Test
-    void theNumberIsUnknownWhileTheNamespaceOfAWorkloadIsInaccessible() {
+    void theWorkloadsAreUnknownWhileTheNamespaceOfOneIsInaccessible() {
         accept("guest", LOCKS);
 
         world.restartOperator(List.of("shop", "guest"), List.of("shop"));
@@ -119,11 +120,11 @@ class StatefulPoliciesMockTest {
                 .get();
     }
 
-    private OptionalLong workloads() {
+    private Optional<List<String>> workloads() {
         return workloads(cluster("redis"));
     }
 
-    private OptionalLong workloads(RedisCluster cluster) {
+    private Optional<List<String>> workloads(RedisCluster cluster) {
         return new WatchedStatefulPolicies(world.watch()).workloadsNeedingAllKeys(cluster);
     }
 }

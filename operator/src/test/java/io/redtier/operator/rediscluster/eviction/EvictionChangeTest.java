@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EvictionChangeTest {
 
+    private static final Optional<List<String>> WORKERS =
+            Optional.of(List.of("Deployment shop/mail", "CronJob shop/report"));
+
     private final RedisCluster cluster = Specs.persistent();
 
     @ParameterizedTest
@@ -62,11 +65,13 @@ class EvictionChangeTest {
     void evictionStartsOnlyIfNoWorkloadIsKnownToNeedItsKeys() {
         EvictionChange change = change("noeviction", EvictionPolicy.ALLKEYS_LRU);
 
-        assertThat(change.objectionToStart(OptionalLong.of(0), Optional.empty()))
+        assertThat(change.objectionToStart(Optional.of(List.of()), Optional.empty()))
                 .isEmpty();
-        assertThat(message(change.objectionToStart(OptionalLong.of(2), Optional.empty())))
-                .contains("2 workloads", "set spec.memory.policy: noeviction");
-        assertThat(message(change.objectionToStart(OptionalLong.empty(), Optional.empty())))
+        assertThat(message(change.objectionToStart(WORKERS, Optional.empty())))
+                .contains(
+                        "the policies of Deployment shop/mail, CronJob shop/report",
+                        "set spec.memory.policy: noeviction");
+        assertThat(message(change.objectionToStart(Optional.empty(), Optional.empty())))
                 .contains("has not loaded yet");
     }
 
@@ -91,17 +96,17 @@ class EvictionChangeTest {
         MemoryReduction reduction = new MemoryReduction(cluster, usage(80, 50), List.of());
         OptionalLong one = OptionalLong.of(1);
         BlockingError error =
-                change.objectionToStart(one, reduction.finding(() -> one)).orElseThrow();
+                change.objectionToStart(WORKERS, reduction.finding(() -> one)).orElseThrow();
         assertThat(error.message()).contains("exceeds the new maxmemory");
 
         cluster.getMetadata()
                 .setAnnotations(
                         Map.of(ClusterSpec.APPROVE, error.approvals().get(0).id()));
-        assertThat(change.objectionToStart(one, Optional.empty())).isEmpty();
+        assertThat(change.objectionToStart(WORKERS, Optional.empty())).isEmpty();
         assertThat(reduction.objection(() -> one)).isEmpty();
 
         cluster.getMetadata().setGeneration(2L);
-        assertThat(change.objectionToStart(one, Optional.empty())).isPresent();
+        assertThat(change.objectionToStart(WORKERS, Optional.empty())).isPresent();
     }
 
     @Test

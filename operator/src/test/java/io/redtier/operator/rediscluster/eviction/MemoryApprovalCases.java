@@ -36,7 +36,7 @@ public final class MemoryApprovalCases {
         RedisCluster cluster = Specs.sentinel();
         cluster.getSpec().getMemory().setPolicy(null);
         return ApprovalCase.ofError(cluster, () -> new EvictionChange(cluster, "noeviction")
-                .objectionToStart(OptionalLong.of(1), Optional.empty()));
+                .objectionToStart(Optional.of(List.of("Deployment shop/worker")), Optional.empty()));
     }
 
     public static ApprovalCase endEviction() {
