@@ -11,36 +11,15 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.javaoperatorsdk.operator.Operator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redtier.crds.policy.CachePolicy;
 import io.redtier.crds.policy.PolicyStatus;
 import io.redtier.devcluster.EmbeddedCluster;
 import io.redtier.operator.ChartRights;
-import io.redtier.operator.admission.NamespaceLimitsCache;
-import io.redtier.operator.connection.NodeConnector;
-import io.redtier.operator.leaderelection.Fence;
 import io.redtier.operator.namespaces.WatchedNamespaces;
-import io.redtier.operator.policy.instances.InstanceReports;
-import io.redtier.operator.policy.model.PublishResult;
-import io.redtier.operator.policy.publish.CachePurge;
-import io.redtier.operator.policy.publish.QuotaRequests;
-import io.redtier.operator.policy.publish.SuspendedCaches;
-import io.redtier.operator.policy.publish.WorkloadPublisher;
-import io.redtier.operator.policy.queues.QueueMonitor;
-import io.redtier.operator.policy.ratelimitservice.RateLimitServices;
-import io.redtier.operator.policy.recording.PolicyRecordings;
-import io.redtier.operator.policy.redis.RedisDocuments;
-import io.redtier.operator.policy.status.PolicyProblemMetrics;
-import io.redtier.operator.policy.status.PolicyReporter;
-import io.redtier.operator.policy.usage.PolicyUsage;
-import io.redtier.operator.policy.usage.UsageMonitor;
 import io.redtier.operator.policy.watch.PolicyWatch;
 import io.redtier.operator.status.Conditions;
-import io.redtier.operator.status.EventRecorder;
-import io.redtier.operator.threads.NamespaceShares;
-import io.redtier.operator.usage.LatestUsage;
 import io.redtier.runtime.contract.KeySchema;
 import io.redtier.runtime.document.PolicyDocument;
 import io.redtier.runtime.document.PolicyDocuments;
@@ -56,7 +35,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.awaitility.core.ThrowingRunnable;
@@ -89,9 +67,7 @@ public final class PolicyWorld implements AutoCloseable {
             new WatchedNamespaces(Settings.with(Map.of()).operator());
     private Clock reportClock = Clock.systemUTC();
     private final Map<String, String> overrides = new HashMap<>();
-    private Operator operator;
-    private PolicyWatch watch;
-    private SidecarEvictions evictions;
+    private PolicyOperator operator;
     private final MeterRegistry metrics = new SimpleMeterRegistry();
 
     public PolicyWorld(Path directory) {
@@ -109,7 +85,7 @@ public final class PolicyWorld implements AutoCloseable {
         operator = start(operatorClient.client());
     }
 
-    private Operator start(KubernetesClient kubernetes) {
+    private PolicyOperator start(KubernetesClient kubernetes) {
         Map<String, String> properties = new HashMap<>(Map.of(
                 "redtier.redis.connect-timeout",
                 "10s",
@@ -133,88 +109,14 @@ public final class PolicyWorld implements AutoCloseable {
                 Integer.toString(MOST_OF_REPORTS)));
         properties.put("redtier.policy.backlog-every", "500ms");
         properties.putAll(overrides);
-        Settings settings = Settings.with(properties);
-        Clock clock = Clock.systemUTC();
-        watch = new PolicyWatch(kubernetes, settings.policy(), namespaces);
-        PolicyReporter reporter =
-                new PolicyReporter(new EventRecorder(kubernetes, clock, settings.operator()), metrics, watch);
-        RedisDocuments documents = new RedisDocuments(settings.operator());
-        CachePurge emptying = new CachePurge(watch, kubernetes, documents, clock);
-        SuspendedCaches suspended = new SuspendedCaches(emptying);
-        RateLimitServices services =
-                new RateLimitServices(watch, settings.injection(), new NamespaceLimitsCache(kubernetes, clock));
-        WorkloadPublisher publisher =
-                new WorkloadPublisher(
-                        watch, kubernetes, documents, reporter, suspended, services, settings.policy(), clock) {
-                    @Override
-                    public PublishResult publish(Workload workload) {
-                        publications.merge(workload.namespace(), 1, Integer::sum);
-                        return super.publish(workload);
-                    }
-
-                    @Override
-                    public void trimBinding(Workload workload) {
-                        super.trimBinding(workload);
-                        bindingChecks.merge(workload.namespace(), 1, Integer::sum);
-                    }
-                };
-        InstanceReports reports = new InstanceReports(watch, kubernetes, documents, settings.policy(), reportClock);
-        LatestUsage usage = new LatestUsage();
-        UsageMonitor monitor = new UsageMonitor(
-                watch,
+        return new PolicyOperator(
                 kubernetes,
-                new NodeConnector(settings.operator(), Fence.open()),
-                usage,
+                Settings.with(properties),
+                namespaces,
                 metrics,
-                settings.policy(),
-                clock);
-        QueueMonitor queues =
-                new QueueMonitor(watch, kubernetes, documents, reporter, metrics, settings.policy(), clock);
-        PolicyReconciliation control = new PolicyReconciliation(
-                watch,
-                new PolicyPublication(
-                        watch,
-                        publisher,
-                        reports,
-                        services,
-                        settings.policy(),
-                        Settings.with(Map.of("redtier.cluster-domain", "example.internal"))
-                                .operator()),
-                reporter,
-                emptying,
-                new RedisQueries(
-                        new QuotaRequests(watch, kubernetes, documents, clock),
-                        queues,
-                        new PolicyRecordings(watch, kubernetes, documents, clock),
-                        reporter),
-                suspended,
-                new PolicyUsage(watch, usage),
-                clock);
-        OrphanedUsers orphanedUsers =
-                new OrphanedUsers(watch, publisher, kubernetes, documents, reporter, settings.policy(), clock);
-        PolicyRemoval policyRemoval =
-                new PolicyRemoval(watch, publisher, kubernetes, reporter, settings.policy(), clock);
-        evictions = new SidecarEvictions(watch, kubernetes, reporter, settings.injection(), clock);
-        Operator started = new Operator(overrider -> overrider
-                .withKubernetesClient(kubernetes)
-                .checkingCRDAndValidateLocalModel(false)
-                .withCloseClientOnStop(false));
-        PolicyController controller = new PolicyController(
-                control, watch, orphanedUsers, policyRemoval, new PolicyProblemMetrics(metrics), monitor, queues);
-        NamespaceShares shares = new NamespaceShares(32);
-        EventRecorder events = new EventRecorder(kubernetes, clock, settings.operator());
-        started.register(new CachePolicyReconciler(controller, shares, events));
-        started.register(new RateLimitPolicyReconciler(controller, shares, events));
-        started.start();
-        return started;
-    }
-
-    /** The SDK leaves its scheduler running, whose thread wakes every 10 ms. */
-    private void stopOperator() {
-        ExecutorService scheduler =
-                operator.getConfigurationService().getExecutorServiceManager().scheduledExecutorService();
-        operator.stop();
-        scheduler.shutdownNow();
+                reportClock,
+                workload -> publications.merge(workload.namespace(), 1, Integer::sum),
+                workload -> bindingChecks.merge(workload.namespace(), 1, Integer::sum));
     }
 
     /** Another operator takes over, which knows only what the API server has. */
@@ -234,7 +136,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** The same when something happens while there is none. */
     void restartOperator(Runnable meanwhile) {
-        stopOperator();
+        operator.stop();
         meanwhile.run();
         operator = start(operatorClient.client());
     }
@@ -255,7 +157,7 @@ public final class PolicyWorld implements AutoCloseable {
     }
 
     public PolicyWatch watch() {
-        return watch;
+        return operator.watch();
     }
 
     public KubernetesClient client() {
@@ -264,7 +166,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     /** Looks only when it is told to. */
     SidecarEvictions evictions() {
-        return evictions;
+        return operator.evictions();
     }
 
     MeterRegistry metrics() {
@@ -439,7 +341,7 @@ public final class PolicyWorld implements AutoCloseable {
 
     @Override
     public void close() {
-        stopOperator();
+        operator.stop();
         assertEventsAreShort();
         operatorClient.close();
         cluster.close();

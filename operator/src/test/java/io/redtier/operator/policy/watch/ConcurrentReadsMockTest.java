@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.redtier.devcluster.EmbeddedCluster;
+import io.redtier.operator.policy.PolicyWorld;
+import io.redtier.operator.policy.PolicyWorldExtension;
 import io.redtier.operator.policy.watch.Informers.WatchedObjects;
-import io.redtier.testredis.NeedsLinux;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,34 +16,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An object that exists is found, also while its informer stores a new version of it. */
-@NeedsLinux
+@ExtendWith(PolicyWorldExtension.class)
 @Timeout(120)
 class ConcurrentReadsMockTest {
 
-    private static EmbeddedCluster cluster;
-    private static KubernetesClient client;
+    private final KubernetesClient client;
 
-    @BeforeAll
-    static void start(@TempDir Path directory) {
-        cluster = EmbeddedCluster.builder()
-                .directory(directory)
-                .plainClient()
-                .nodes(false)
-                .controllers(false)
-                .start();
-        client = cluster.client();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
+    ConcurrentReadsMockTest(PolicyWorld world) {
+        client = world.client();
     }
 
     @Test
