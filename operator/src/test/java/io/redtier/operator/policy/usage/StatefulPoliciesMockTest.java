@@ -61,6 +61,17 @@ class StatefulPoliciesMockTest {
     }
 
     @Test
+    void aRejectedLockCountsAlthoughItHasNeverBeenInEffect() {
+        world.objects().namespace("leftover", "");
+
+        apply("leftover", "redis", LOCKS);
+
+        world.condition("leftover", "catalog", "Accepted", "TargetNotFound");
+        assertThat(world.document("leftover")).isNull();
+        assertThat(workloads()).hasValue(List.of("Deployment leftover/catalog"));
+    }
+
+    @Test
     void aPolicyDoesNotCountIfTheRedisClusterDeniesItsNamespace() {
         world.objects().redisCluster("shop", "private", "noeviction", "");
 
